@@ -147,14 +147,13 @@ public final class InternalTopics {
         for (String name : NAMES) {
             image.topic(name)
                     .filter(TopicImage::internal)
-                    .ifPresent(topic -> grow(topic, newBrokerId, image, records));
+                    .ifPresent(topic -> grow(topic, newBrokerId, wantedReplicas(image), records));
         }
         return records;
     }
 
     private static void grow(
-            TopicImage topic, int newBrokerId, MetadataImage image, List<MetadataRecord> records) {
-        int wanted = wantedReplicas(image);
+            TopicImage topic, int newBrokerId, int wanted, List<MetadataRecord> records) {
         for (int index = 0; index < topic.partitions().size(); index++) {
             PartitionImage partition = topic.partitions().get(index);
             List<Integer> target = new ArrayList<>(partition.targetReplicas());
@@ -162,7 +161,7 @@ public final class InternalTopics {
                 target.add(newBrokerId);
                 PartitionImage next =
                         new PartitionChange(partition)
-                                .reassign(target, topic.minIsr(partition), image.cluster())
+                                .reassign(target, topic.minIsr(partition))
                                 .build();
                 records.add(new PartitionChanged(topic.id(), index, next.toState()));
             }

@@ -116,7 +116,7 @@ public final class ReassignmentDecisions {
         }
         List<Integer> target = reassignment.target().get();
         Assignments.checkReplicas(id.toString(), target, image);
-        return change.reassign(target, topic.minIsr(partition), image.cluster());
+        return change.reassign(target, topic.minIsr(partition));
     }
 
     private static boolean isDifferent(PartitionImage before, PartitionImage after) {

@@ -93,7 +93,7 @@ final class RunEdits {
         int minIsr = topic.minIsr(partition);
         PartitionImage next =
                 new PartitionChange(partition)
-                        .reassign(target, minIsr, image.cluster())
+                        .reassign(target, minIsr)
                         .finishReassignment(minIsr)
                         .elect(BrokerStates.of(image))
                         .build();

@@ -2,9 +2,7 @@ package io.kq.metadata.placement;
 
 import static io.kq.metadata.image.PartitionImage.NO_LEADER;
 
-import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.record.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,18 +73,12 @@ public final class PartitionChange {
      * when all that stay are in sync. What an earlier reassignment had begun to add, and this one
      * does not want, goes at once.
      */
-    public PartitionChange reassign(List<Integer> target, int minIsr, ClusterInfo cluster) {
+    public PartitionChange reassign(List<Integer> target, int minIsr) {
         List<Integer> original = before.originalReplicas();
         adding = without(target, original);
         removing = without(original, target);
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
-        if (before.replicas().size() == 1
-                && all.size() > 1
-                && cluster.supports(Capability.LOG_HISTORIES)) {
-            // A single replica announces no late commits, so it may have made one (rule 47).
-            commitsLate();
-        }
         return keep(all, minIsr);
     }
 

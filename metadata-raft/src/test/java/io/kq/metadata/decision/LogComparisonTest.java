@@ -417,6 +417,17 @@ class LogComparisonTest {
                 .isEqualTo(elects ? new Elect(member, false) : new Undecidable());
     }
 
+    /** Broker 0 became the only replica in epoch 2. A restore from a backup forgets that epoch. */
+    @ParameterizedTest
+    @CsvSource({"2", "0"})
+    void aFormerSingleReplicaBeatsARemovedOneWithItsMark(int lateCommitEpoch) {
+        image = image(List.of(0, 1), 0, lateCommitEpoch);
+        Answer single = marked(log(0, 0, 9, Knowledge.NONE, epoch(0, 0)), HistoryMark.reaching(2));
+        Answer removed = marked(log(1, 0, 9, knows(6, 1), epoch(0, 0), epoch(1, 6)), NONE);
+
+        assertThat(verdict(single, removed)).isEqualTo(new Elect(single, false));
+    }
+
     @Test
     void aLateCommitMayHaveKeptWhatTheUncleanElectionDiscarded() {
         image = image(List.of(0, 1), UNCLEAN, UNCLEAN + 3);

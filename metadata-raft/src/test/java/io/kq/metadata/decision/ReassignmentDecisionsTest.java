@@ -82,23 +82,19 @@ class ReassignmentDecisionsTest {
         assertThat(moving.targetReplicas()).containsExactly(4, 2, 5);
     }
 
-    /** Rule 47. A new replica may be an older copy, with other records from an earlier leader. */
+    /** Rule 47. A removed replica can return with other records, from an earlier leader. */
     @Test
-    void growingFromOneReplicaRecordsALateCommit() {
-        MetadataImage old = image(List.of(1), List.of(1), 1);
+    void shrinkingToOneReplicaRecordsALateCommit() {
+        MetadataImage old = image(List.of(1, 2, 3), List.of(1, 2, 3), 1);
         MetadataImage upgraded =
                 with(
                         old,
                         new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
-        MetadataImage pair =
-                with(
-                        image(List.of(1, 2), List.of(1, 2), 1),
-                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
 
-        assertThat(partition(after(upgraded, to(1, 2, 3))).lateCommitEpoch()).isEqualTo(5);
-        assertThat(partition(after(upgraded, to(2))).lateCommitEpoch()).isEqualTo(5);
-        assertThat(partition(after(pair, to(1, 2, 3))).lateCommitEpoch()).isZero();
-        assertThat(partition(after(old, to(1, 2, 3))).lateCommitEpoch()).isZero();
+        assertThat(partition(after(upgraded, to(1))).lateCommitEpoch()).isEqualTo(6);
+        assertThat(partition(after(upgraded, to(2))).lateCommitEpoch()).isEqualTo(6);
+        assertThat(partition(after(upgraded, to(2, 3))).lateCommitEpoch()).isZero();
+        assertThat(partition(after(old, to(2))).lateCommitEpoch()).isZero();
     }
 
     @Test

@@ -153,8 +153,17 @@ public enum RoleChange {
             PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());
-        return partition.replicas().size() > 1
+        return mayHaveRivals(partition, log)
                 && committed < log.endOffset()
                 && Math.max(state.watermark().epoch(), log.lastEpoch()) < epoch - 1;
+    }
+
+    /**
+     * Whether another log of the partition could be taken for the later one. For a single replica,
+     * that is so only until its log or mark shows the epoch in which the others were removed.
+     */
+    private static boolean mayHaveRivals(PartitionImage partition, LogEnds log) {
+        int shown = Math.max(log.mark().completeEpoch(), log.lastEpoch());
+        return partition.replicas().size() > 1 || partition.lateCommitEpoch() > Math.max(0, shown);
     }
 }

@@ -83,6 +83,21 @@ class RoleChangeTest {
         assertThat(upgraded(elected, NEW.leading(7, 90))).isEqualTo(RoleChange.LEAD);
     }
 
+    /** The mark outlives a restore from a backup that still has the removed replicas. */
+    @Test
+    void aSingleReplicaMarksOldRecordsOnlyOnceAfterTheOthersWereRemoved() {
+        PartitionImage alwaysSingle =
+                new PartitionImage(List.of(1), List.of(1), List.of(), 1, 8, 20);
+        PartitionImage shrunk = alwaysSingle.withLateCommit();
+        LogEnds marked = LOG.marked(HistoryMark.reaching(8));
+
+        assertThat(upgraded(alwaysSingle, NEW)).isEqualTo(RoleChange.LEAD);
+        assertThat(upgraded(shrunk, NEW)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
+        assertThat(upgraded(shrunk, NEW.leading(7, 90))).isEqualTo(RoleChange.LEAD);
+        assertThat(RoleChange.next(1, shrunk, IDLE, NEW, marked, FeatureLevel.METADATA_0_3))
+                .isEqualTo(RoleChange.LEAD);
+    }
+
     private static RoleChange upgraded(PartitionImage partition, ReplicaState state) {
         return RoleChange.next(1, partition, IDLE, state, LOG, FeatureLevel.METADATA_0_3);
     }
