@@ -131,7 +131,17 @@ public enum RoleChange {
         return state.markTriedIn() < partition.leaderEpoch()
                 && (!partition.history().includes(log.mark())
                         || log.mark().startInferred()
-                        || mayCommitOldRecords(partition, state, log));
+                        || mayCommitOldRecords(partition, state, log)
+                        || becameOnlyReplica(partition, log));
+    }
+
+    /**
+     * Whether the other replicas were removed in an epoch that this log does not show yet (rule
+     * 47). One of them can return with other records, and must then lose the comparison.
+     */
+    private static boolean becameOnlyReplica(PartitionImage partition, LogEnds log) {
+        int shown = Math.max(log.mark().completeEpoch(), log.lastEpoch());
+        return partition.replicas().size() == 1 && partition.lateCommitEpoch() > Math.max(0, shown);
     }
 
     /**
@@ -153,17 +163,8 @@ public enum RoleChange {
             PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());
-        return mayHaveRivals(partition, log)
+        return partition.replicas().size() > 1
                 && committed < log.endOffset()
                 && Math.max(state.watermark().epoch(), log.lastEpoch()) < epoch - 1;
-    }
-
-    /**
-     * Whether another log of the partition could be taken for the later one. For a single replica,
-     * that is so only until its log or mark shows the epoch in which the others were removed.
-     */
-    private static boolean mayHaveRivals(PartitionImage partition, LogEnds log) {
-        int shown = Math.max(log.mark().completeEpoch(), log.lastEpoch());
-        return partition.replicas().size() > 1 || partition.lateCommitEpoch() > Math.max(0, shown);
     }
 }

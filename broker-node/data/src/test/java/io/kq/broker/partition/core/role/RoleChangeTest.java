@@ -85,7 +85,7 @@ class RoleChangeTest {
 
     /** The mark outlives a restore from a backup that still has the removed replicas. */
     @Test
-    void aSingleReplicaMarksOldRecordsOnlyOnceAfterTheOthersWereRemoved() {
+    void aSingleReplicaMarksItsLogOnceAfterTheOthersWereRemoved() {
         PartitionImage alwaysSingle =
                 new PartitionImage(List.of(1), List.of(1), List.of(), 1, 8, 20);
         PartitionImage shrunk = alwaysSingle.withLateCommit();
@@ -93,7 +93,8 @@ class RoleChangeTest {
 
         assertThat(upgraded(alwaysSingle, NEW)).isEqualTo(RoleChange.LEAD);
         assertThat(upgraded(shrunk, NEW)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
-        assertThat(upgraded(shrunk, NEW.leading(7, 90))).isEqualTo(RoleChange.LEAD);
+        assertThat(upgraded(shrunk, NEW.leading(7, 100))).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
+        assertThat(upgraded(shrunk, NEW.triedMark(8))).isEqualTo(RoleChange.LEAD);
         assertThat(RoleChange.next(1, shrunk, IDLE, NEW, marked, FeatureLevel.METADATA_0_3))
                 .isEqualTo(RoleChange.LEAD);
     }
