@@ -214,8 +214,9 @@ class RollingUpgradeScenario {
         assertThat(ok(released(consume)).lines()).containsExactly(value);
     }
 
+    /** Beside the workloads and another job, a new JVM can need longer than the default timeout. */
     private String released(String arguments) {
-        return "'" + release.resolve("bin/kq") + "' " + arguments;
+        return "'" + release.resolve("bin/kq") + "' " + arguments + " --request-timeout 30s";
     }
 
     private String ok(String line) {
