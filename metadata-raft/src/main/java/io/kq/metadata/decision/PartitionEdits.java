@@ -5,7 +5,6 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import java.util.ArrayList;
@@ -37,19 +36,8 @@ final class PartitionEdits {
         return changed == null ? topic.partitions().get(partition) : changed;
     }
 
-    /**
-     * Records a change. Its partition epoch must be one above that of {@link #get}.
-     *
-     * <p>A change that leaves a single replica counts as a late commit (rule 47). That replica
-     * could not otherwise tell whether other logs of the partition have ever existed.
-     */
-    void put(TopicImage topic, int partition, PartitionImage changed) {
-        boolean leavesOne =
-                changed.replicas().size() == 1 && get(topic, partition).replicas().size() > 1;
-        PartitionImage next =
-                leavesOne && image.cluster().supports(Capability.LOG_HISTORIES)
-                        ? changed.withLateCommit()
-                        : changed;
+    /** Records a change. Its partition epoch must be one above that of {@link #get}. */
+    void put(TopicImage topic, int partition, PartitionImage next) {
         edited.put(new Key(topic.id(), partition), next);
         records.add(new PartitionChanged(topic.id(), partition, next.toState()));
     }

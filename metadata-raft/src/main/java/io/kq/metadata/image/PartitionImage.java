@@ -94,23 +94,6 @@ public record PartitionImage(
                 state.lostBeforeOffset());
     }
 
-    /** Returns this state with a late commit in its leader epoch. */
-    public PartitionImage withLateCommit() {
-        return new PartitionImage(
-                replicas,
-                isr,
-                elr,
-                leader,
-                leaderEpoch,
-                partitionEpoch,
-                adding,
-                removing,
-                unclean,
-                uncleanElectionEpoch,
-                leaderEpoch,
-                lostBeforeOffset);
-    }
-
     /** Converts to the form in a metadata record. */
     public PartitionState toState() {
         return new PartitionState(

@@ -11,9 +11,7 @@ import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
-import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
@@ -80,21 +78,6 @@ class ReassignmentDecisionsTest {
         assertThat(moving.leader()).isEqualTo(1);
         assertThat(moving.leaderEpoch()).isEqualTo(5);
         assertThat(moving.targetReplicas()).containsExactly(4, 2, 5);
-    }
-
-    /** Rule 47. A removed replica can return with other records, from an earlier leader. */
-    @Test
-    void shrinkingToOneReplicaRecordsALateCommit() {
-        MetadataImage old = image(List.of(1, 2, 3), List.of(1, 2, 3), 1);
-        MetadataImage upgraded =
-                with(
-                        old,
-                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
-
-        assertThat(partition(after(upgraded, to(1))).lateCommitEpoch()).isEqualTo(6);
-        assertThat(partition(after(upgraded, to(2))).lateCommitEpoch()).isEqualTo(6);
-        assertThat(partition(after(upgraded, to(2, 3))).lateCommitEpoch()).isZero();
-        assertThat(partition(after(old, to(2))).lateCommitEpoch()).isZero();
     }
 
     @Test

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the replication checkpoint, which holds a {@link CheckpointEntry} (the high watermark and
- * the known outages of other replicas) for each replicated partition on this node. The checkpoint
- * also tells the next process which replicas may be in an offline data directory. Runs on the
- * registry's event loop, and saves in the background.
+ * the known outages of other replicas) for each replica on this node. The checkpoint also tells the
+ * next process which replicas may be in an offline data directory. Runs on the registry's event
+ * loop, and saves in the background.
  */
 final class ReplicaCheckpointer {
 
@@ -109,9 +109,9 @@ final class ReplicaCheckpointer {
     CompletableFuture<?> listedAfter(
             CompletableFuture<?> earlier, TopicIdPartition id, TopicImage topic) {
         boolean listed = saving.isDone() && saved.orElse(Map.of()).containsKey(id);
-        if (listed
-                || !severalDirectories
-                || !isReplicated(topic.partitions().get(id.partition()))) {
+        // A single replica is always in the ISR, which tells the next process the same.
+        boolean single = topic.partitions().get(id.partition()).replicas().size() == 1;
+        if (listed || !severalDirectories || single) {
             return earlier;
         }
         if (nextSave == null) {
@@ -166,19 +166,11 @@ final class ReplicaCheckpointer {
                     image.topic(id.topicId())
                             .map(topic -> topic.partitions().get(id.partition()))
                             .orElse(null);
-            if (partition != null && isReplicated(partition)) {
+            if (partition != null) {
                 current.put(id, replica.updateCheckpointEntry(nodeId, partition, image));
             }
         });
         return current;
-    }
-
-    /**
-     * Only replicated partitions need an entry, because a single replica is never compared with
-     * another or truncated to match it.
-     */
-    private static boolean isReplicated(PartitionImage partition) {
-        return partition.replicas().size() > 1;
     }
 
     private void save(Map<TopicIdPartition, CheckpointEntry> current) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code replication-checkpoint}: the {@link CheckpointEntry} of every replicated
- * partition of this node, a line each. Blocking.
+ * The file {@code replication-checkpoint}: the {@link CheckpointEntry} of every replica on this
+ * node, a line each. Blocking.
  */
 public final class ReplicationCheckpoint implements CheckpointStore {
 

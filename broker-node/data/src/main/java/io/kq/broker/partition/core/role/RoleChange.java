@@ -131,17 +131,7 @@ public enum RoleChange {
         return state.markTriedIn() < partition.leaderEpoch()
                 && (!partition.history().includes(log.mark())
                         || log.mark().startInferred()
-                        || mayCommitOldRecords(partition, state, log)
-                        || becameOnlyReplica(partition, log));
-    }
-
-    /**
-     * Whether the other replicas were removed in an epoch that this log does not show yet (rule
-     * 47). One of them can return with other records, and must then lose the comparison.
-     */
-    private static boolean becameOnlyReplica(PartitionImage partition, LogEnds log) {
-        int shown = Math.max(log.mark().completeEpoch(), log.lastEpoch());
-        return partition.replicas().size() == 1 && partition.lateCommitEpoch() > Math.max(0, shown);
+                        || mayCommitOldRecords(partition, state, log));
     }
 
     /**
@@ -157,14 +147,14 @@ public enum RoleChange {
 
     /**
      * Whether this leader may commit old records at offsets where the leader of an epoch that it
-     * missed wrote others (a <em>late commit</em>, rule 46).
+     * missed wrote others (a <em>late commit</em>, rule 46). That also applies to a single replica,
+     * because a removed one can return with its disk.
      */
     private static boolean mayCommitOldRecords(
             PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());
-        return partition.replicas().size() > 1
-                && committed < log.endOffset()
+        return committed < log.endOffset()
                 && Math.max(state.watermark().epoch(), log.lastEpoch()) < epoch - 1;
     }
 }

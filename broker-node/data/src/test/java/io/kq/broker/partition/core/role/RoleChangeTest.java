@@ -83,20 +83,14 @@ class RoleChangeTest {
         assertThat(upgraded(elected, NEW.leading(7, 90))).isEqualTo(RoleChange.LEAD);
     }
 
-    /** The mark outlives a restore from a backup that still has the removed replicas. */
+    /** Nothing tells it whether the partition once had other replicas. */
     @Test
-    void aSingleReplicaMarksItsLogOnceAfterTheOthersWereRemoved() {
-        PartitionImage alwaysSingle =
-                new PartitionImage(List.of(1), List.of(1), List.of(), 1, 8, 20);
-        PartitionImage shrunk = alwaysSingle.withLateCommit();
-        LogEnds marked = LOG.marked(HistoryMark.reaching(8));
+    void aSingleReplicaMarksAndAnnouncesOldRecordsUnlessItKnowsThemToBeCommitted() {
+        PartitionImage single = new PartitionImage(List.of(1), List.of(1), List.of(), 1, 8, 20);
 
-        assertThat(upgraded(alwaysSingle, NEW)).isEqualTo(RoleChange.LEAD);
-        assertThat(upgraded(shrunk, NEW)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
-        assertThat(upgraded(shrunk, NEW.leading(7, 100))).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
-        assertThat(upgraded(shrunk, NEW.triedMark(8))).isEqualTo(RoleChange.LEAD);
-        assertThat(RoleChange.next(1, shrunk, IDLE, NEW, marked, FeatureLevel.METADATA_0_3))
-                .isEqualTo(RoleChange.LEAD);
+        assertThat(upgraded(single, NEW)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
+        assertThat(upgraded(single, NEW.triedMark(8))).isEqualTo(RoleChange.ANNOUNCE_LATE_COMMIT);
+        assertThat(upgraded(single, NEW.leading(6, 100))).isEqualTo(RoleChange.LEAD);
     }
 
     private static RoleChange upgraded(PartitionImage partition, ReplicaState state) {
