@@ -104,12 +104,12 @@ final class ReplicaCheckpointer {
      * Returns a future that completes when the log of a new replica may be created: after {@code
      * earlier}, and after a checkpoint that lists the replica. Otherwise a process that starts
      * while the log's directory is offline would not know of the log, and would create it again. A
-     * failed save also completes the future.
+     * failed save also completes the future. A single replica does not wait: it is always in the
+     * ISR, which tells that process the same.
      */
     CompletableFuture<?> listedAfter(
             CompletableFuture<?> earlier, TopicIdPartition id, TopicImage topic) {
         boolean listed = saving.isDone() && saved.orElse(Map.of()).containsKey(id);
-        // A single replica is always in the ISR, which tells the next process the same.
         boolean single = topic.partitions().get(id.partition()).replicas().size() == 1;
         if (listed || !severalDirectories || single) {
             return earlier;

@@ -131,7 +131,17 @@ public enum RoleChange {
         return state.markTriedIn() < partition.leaderEpoch()
                 && (!partition.history().includes(log.mark())
                         || log.mark().startInferred()
-                        || mayCommitOldRecords(partition, state, log));
+                        || mayCommitOldRecords(partition, state, log)
+                        || hidesLateCommit(partition, log));
+    }
+
+    /**
+     * Whether the log does not show the epoch of the last late commit. The replicas whose marks
+     * show it can be moved away, and a restore from a backup can forget the metadata's record.
+     */
+    private static boolean hidesLateCommit(PartitionImage partition, LogEnds log) {
+        int shown = Math.max(log.mark().completeEpoch(), log.lastEpoch());
+        return partition.lateCommitEpoch() > Math.max(0, shown);
     }
 
     /**

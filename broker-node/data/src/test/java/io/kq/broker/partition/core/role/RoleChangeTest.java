@@ -93,6 +93,20 @@ class RoleChangeTest {
         assertThat(upgraded(single, NEW.leading(6, 100))).isEqualTo(RoleChange.LEAD);
     }
 
+    /** The replicas that saved the first marks may have been moved away. */
+    @Test
+    void aLaterLeaderMarksItsLogIfItDoesNotShowTheLastLateCommit() {
+        PartitionImage late = new PartitionChange(partition(2, 7, 0, 1)).commitsLate().build();
+        PartitionImage elected = new PartitionChange(late).electByComparison(1, false, 1).build();
+        ReplicaState committed = NEW.leading(7, 100);
+        LogEnds marked = LOG.marked(HistoryMark.reaching(7));
+
+        assertThat(upgraded(elected, committed)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
+        assertThat(upgraded(elected, committed.triedMark(8))).isEqualTo(RoleChange.LEAD);
+        assertThat(RoleChange.next(1, elected, IDLE, committed, marked, FeatureLevel.METADATA_0_3))
+                .isEqualTo(RoleChange.LEAD);
+    }
+
     private static RoleChange upgraded(PartitionImage partition, ReplicaState state) {
         return RoleChange.next(1, partition, IDLE, state, LOG, FeatureLevel.METADATA_0_3);
     }
