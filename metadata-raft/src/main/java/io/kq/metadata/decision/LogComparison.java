@@ -295,7 +295,7 @@ public final class LogComparison {
      * committed records, so the records that it lacked were not committed at that time. A still
      * later leader may have committed them (Raft, figure 8). Its replicas' marks show that, unless
      * their volumes were rolled back. After a sign of a rollback, only the metadata can rule it
-     * out.
+     * out. After a cluster restore nothing can: those replicas may no longer be the partition's.
      */
     private boolean outranks(Answer witness, Answer other) {
         int rank = rank(witness);
@@ -304,21 +304,25 @@ public final class LogComparison {
                         .filter(answer -> answer.log().readable() && wasEligible(answer))
                         .anyMatch(member -> !holdsAllKnownCommitted(member));
         return rank == PRESUMED_COMPLETE
-                || (rank > rank(other) && (!rolledBack || rulesOutLateCommitsAfter(rank)));
+                || (rank > rank(other)
+                        && !wasRestoredSince(rank)
+                        && (!rolledBack || rulesOutLateCommitsAfter(rank)));
+    }
+
+    /** A restore from a backup skips leader epochs, so that they outnumber the changes. */
+    private boolean wasRestoredSince(int epoch) {
+        return partition.leaderEpoch() - epoch > partition.partitionEpoch();
     }
 
     /**
      * Whether the metadata shows that no leader after this epoch made a late commit: there was no
      * such leader, or none recorded one (rule 47). Late commits can be missing in a cluster that
-     * has run below {@code metadata.version} 7, or was restored from a backup since that epoch. A
-     * restore skips leader epochs, so that they outnumber the partition's changes.
+     * has run below {@code metadata.version} 7.
      */
     private boolean rulesOutLateCommitsAfter(int epoch) {
-        int laterEpochs = partition.leaderEpoch() - epoch;
-        boolean lateCommitsRecorded =
-                image.cluster().hasDefault(ChangedDefault.ALL_LATE_COMMITS_RECORDED)
-                        && laterEpochs <= partition.partitionEpoch();
-        return laterEpochs <= 1 || (lateCommitsRecorded && partition.lateCommitEpoch() <= epoch);
+        return partition.leaderEpoch() - epoch <= 1
+                || (image.cluster().hasDefault(ChangedDefault.ALL_LATE_COMMITS_RECORDED)
+                        && partition.lateCommitEpoch() <= epoch);
     }
 
     /** Whether the election must wait for this replica's report. */

@@ -417,7 +417,33 @@ class LogComparisonTest {
                 .isEqualTo(elects ? new Elect(member, false) : new Undecidable());
     }
 
-    /** Broker 0 became the only replica in epoch 2. A restore from a backup forgets that epoch. */
+    /**
+     * Broker 0 may have copied offsets 6 to 8 from a replica that committed them late and is gone.
+     * A restore forgets both the metadata's record of that and the saved high watermarks.
+     */
+    @Test
+    void aLaterEpochFromBeforeAClusterRestoreProvesNothing() {
+        List<Integer> both = List.of(0, 1);
+        List<Integer> none = List.of();
+        PartitionState restored =
+                new PartitionState(
+                        both, List.of(0), none, -1, 1_000_000, 2, none, none, both, 0, 0, 0);
+        image =
+                with(
+                        Images.withBrokers(0, 1),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3),
+                        new TopicCreated(TOPIC, "t", List.of(restored), Map.of(), false, 1));
+        Answer copy = marked(log(0, 0, 9, Knowledge.NONE, epoch(0, 0)), NONE);
+        Answer later = marked(log(1, 0, 9, Knowledge.NONE, epoch(0, 0), epoch(1, 6)), NONE);
+        Answer prefix = marked(log(0, 0, 6, Knowledge.NONE, epoch(0, 0)), NONE);
+        Answer ledSince = marked(copy, HistoryMark.reaching(1_000_000));
+
+        assertThat(verdict(copy, later)).isEqualTo(new Undecidable());
+        assertThat(verdict(prefix, later)).isEqualTo(new Elect(later, false));
+        assertThat(verdict(ledSince, later)).isEqualTo(new Elect(ledSince, false));
+    }
+
+    /** Broker 0 became the only replica in epoch 2. Below level 7 the metadata has no record. */
     @ParameterizedTest
     @CsvSource({"2", "0"})
     void aFormerSingleReplicaBeatsARemovedOneWithItsMark(int lateCommitEpoch) {
