@@ -161,19 +161,25 @@ public final class ElectionDecisions {
                 .toList();
     }
 
-    /** Returns the largest readable log. A tie goes to the first in replica order. */
+    /**
+     * Returns the largest readable log. A tie goes to the first in replica order. A log that
+     * conflicts with it wins instead if its mark shows a later leader, who may have committed its
+     * records (rule 46).
+     */
     static Optional<Answer> largest(List<Answer> reports, PartitionImage partition) {
-        Answer best = null;
-        for (int id : partition.replicas()) {
-            for (Answer reported : reports) {
-                Answer report = reported.judgedBy(partition.history());
-                if (report.brokerId() == id
-                        && report.log().readable()
-                        && (best == null || LogComparison.BY_LOG.compare(report, best) > 0)) {
-                    best = report;
-                }
-            }
-        }
-        return Optional.ofNullable(best);
+        List<Answer> largestFirst =
+                partition.replicas().stream()
+                        .flatMap(id -> reports.stream().filter(report -> report.brokerId() == id))
+                        .map(report -> report.judgedBy(partition.history()))
+                        .filter(report -> report.log().readable())
+                        .sorted(LogComparison.BY_LOG.reversed())
+                        .toList();
+        return largestFirst.stream()
+                .reduce((best, next) -> supersedes(next.log(), best.log()) ? next : best);
+    }
+
+    private static boolean supersedes(ReplicaReport log, ReplicaReport other) {
+        return log.divergesFrom(other)
+                && log.evidence().completeEpoch() > other.evidence().completeEpoch();
     }
 }

@@ -309,7 +309,10 @@ public final class LogComparison {
                         && (!rolledBack || rulesOutLateCommitsAfter(rank)));
     }
 
-    /** A restore from a backup skips leader epochs, so that they outnumber the changes. */
+    /**
+     * A restore from a backup skips leader epochs, so that they outnumber the partition's changes.
+     * So does a mirror that adopts a topic, which is treated the same.
+     */
     private boolean wasRestoredSince(int epoch) {
         return partition.leaderEpoch() - epoch > partition.partitionEpoch();
     }

@@ -72,7 +72,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>who is in sync: nobody. Once all replicas of a partition are back, the one with the largest
- *       log leads, as after a power cut of all of them (rule 24 of replication);
+ *       log leads, unless the logs conflict (rule 24 of replication);
  *   <li>leader epochs go on far above, so that none is used twice for different records;
  *   <li>ids of producers likewise: a partition remembers them, and would take records of a new
  *       producer for repeated ones.

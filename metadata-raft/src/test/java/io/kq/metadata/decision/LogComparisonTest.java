@@ -443,6 +443,21 @@ class LogComparisonTest {
         assertThat(verdict(ledSince, later)).isEqualTo(new Elect(ledSince, false));
     }
 
+    /** The operator's way out of a conflict must not undo a late commit that a mark shows. */
+    @Test
+    void anUncleanElectionPrefersAConflictingLogWithALaterMark() {
+        PartitionImage partition =
+                image(List.of(0, 1), 0).topic("t").orElseThrow().partitions().getFirst();
+        Answer unmarked = marked(log(0, 0, 9, Knowledge.NONE, epoch(0, 0)), NONE);
+        Answer late = marked(unmarked, HistoryMark.reaching(2));
+        Answer prefix = marked(log(0, 0, 6, Knowledge.NONE, epoch(0, 0)), HistoryMark.reaching(2));
+        Answer other = marked(log(1, 0, 9, Knowledge.NONE, epoch(0, 0), epoch(1, 6)), NONE);
+
+        assertThat(ElectionDecisions.largest(List.of(late, other), partition)).contains(late);
+        assertThat(ElectionDecisions.largest(List.of(unmarked, other), partition)).contains(other);
+        assertThat(ElectionDecisions.largest(List.of(prefix, other), partition)).contains(other);
+    }
+
     /** Broker 0 became the only replica in epoch 2. Below level 7 the metadata has no record. */
     @ParameterizedTest
     @CsvSource({"2", "0"})
