@@ -1,10 +1,14 @@
 package io.kq.broker.restore;
 
+import io.kq.broker.partition.isr.IsrProposals;
 import io.kq.broker.tiering.TierPeers;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.CommitTiers;
 import io.kq.metadata.decision.Decision;
+import io.kq.metadata.decision.IsrDecisions;
+import io.kq.metadata.decision.IsrProposal;
+import io.kq.metadata.decision.MetadataOperation.AlterIsr;
 import io.kq.metadata.decision.TierDecisions;
 import io.kq.metadata.decision.Turn;
 import io.kq.metadata.image.ImageTransition;
@@ -34,7 +38,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** The controller of a single node. Its decisions are the real ones, and commit at once. */
-final class SimulatedMetadata implements MetadataSource, TierPeers {
+final class SimulatedMetadata implements MetadataSource, TierPeers, IsrProposals {
     private final List<MetadataSubscriber> subscribers = new ArrayList<>();
     private final ManualEventLoop loop;
     private final Clock clock;
@@ -102,6 +106,15 @@ final class SimulatedMetadata implements MetadataSource, TierPeers {
                         before.leaderEpoch() + 1,
                         before.partitionEpoch() + 1);
         apply(List.of(new PartitionChanged(id(topic).topicId(), 0, after)));
+    }
+
+    @Override
+    public CompletableFuture<List<Optional<RejectedException>>> propose(
+            long brokerEpoch, List<IsrProposal> proposals) {
+        AlterIsr request = new AlterIsr(0, brokerEpoch, proposals);
+        return CompletableFuture.supplyAsync(
+                () -> decide((current, _) -> new IsrDecisions().alter(request, current)),
+                loop::submit);
     }
 
     @Override

@@ -102,11 +102,10 @@ final class SimulatedNode implements AutoCloseable {
                         metadata,
                         new TieringConfig(INTERVAL, INTERVAL, INTERVAL, 2 << 10, 2),
                         1);
-        NoOtherNodes none = new NoOtherNodes();
         PartitionDependencies outside =
                 new PartitionDependencies(
-                        none,
-                        none,
+                        new NoOtherNodes(),
+                        metadata,
                         NoOtherNodes.outside().core(),
                         new KeptMemories(),
                         new InlineDownloads(tiering, loop),
