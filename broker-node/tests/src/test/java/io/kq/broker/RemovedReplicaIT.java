@@ -100,11 +100,12 @@ class RemovedReplicaIT {
         // Release 0.5.0 had no checkpoint entry for a single replica.
         deleteFromBrokerOne("replication-checkpoint");
         readFromBrokerOne();
-        assertThat(filesOfBrokerOne("history")).hasSize(1);
+        Path mark = filesOfBrokerOne("history").getFirst();
+        String firstEpochs = Files.readString(mark);
 
-        deleteFromBrokerOne("history");
         readFromBrokerOne();
-        assertThat(filesOfBrokerOne("history")).isEmpty();
+
+        assertThat(mark).hasContent(firstEpochs);
     }
 
     private void readFromBrokerOne() {
