@@ -163,8 +163,8 @@ public final class ElectionDecisions {
 
     /**
      * Returns the largest readable log. A tie goes to the first in replica order. A log that
-     * conflicts with it wins instead if its mark shows a later leader, who may have committed its
-     * records (rule 46).
+     * diverges from it wins instead if it has led or followed in a later epoch, in which its
+     * records may have been committed (rule 46).
      */
     static Optional<Answer> largest(List<Answer> reports, PartitionImage partition) {
         List<Answer> largestFirst =
@@ -180,6 +180,6 @@ public final class ElectionDecisions {
 
     private static boolean supersedes(ReplicaReport log, ReplicaReport other) {
         return log.divergesFrom(other)
-                && log.evidence().completeEpoch() > other.evidence().completeEpoch();
+                && log.evidence().acceptedEpoch() > other.evidence().acceptedEpoch();
     }
 }

@@ -458,6 +458,25 @@ class LogComparisonTest {
         assertThat(ElectionDecisions.largest(List.of(prefix, other), partition)).contains(other);
     }
 
+    /** A follower saves only the accepted epoch, and may be all that is left of a late commit. */
+    @ParameterizedTest
+    @CsvSource({"3, 1", "1, 0"})
+    void anUncleanElectionCountsAFollowersMarkLikeALeaders(int followed, int winner) {
+        PartitionImage partition =
+                image(List.of(0, 1), 0).topic("t").orElseThrow().partitions().getFirst();
+        Answer older = log(0, 0, 9, Knowledge.NONE, epoch(0, 0));
+        Answer follower =
+                marked(
+                        log(1, 0, 9, Knowledge.NONE, epoch(0, 0), epoch(1, 6)),
+                        HistoryMark.following(followed));
+
+        for (HistoryMark mark : List.of(HistoryMark.reaching(2), HistoryMark.following(2))) {
+            assertThat(ElectionDecisions.largest(List.of(marked(older, mark), follower), partition))
+                    .map(Answer::brokerId)
+                    .contains(winner);
+        }
+    }
+
     /** Broker 0 became the only replica in epoch 2. Below level 7 the metadata has no record. */
     @ParameterizedTest
     @CsvSource({"2", "0"})
