@@ -61,6 +61,19 @@ class ComparisonReportTest {
     }
 
     @Test
+    void tableHasNoColumnForAClientWithoutSamples() {
+        store(RATE, List.of(samples(RATE, REFERENCE, 10), samples(RATE, KQ, 20)));
+
+        assertThat(Tables.full(List.of(RATE), results, "Kafka"))
+                .startsWith(
+                        """
+                        | Workload | Kafka | kq | Ratio | Ahead | JIT (%): Kafka, kq |
+                        |---|--:|--:|--:|---|--:|
+                        | Rate (1/s) | 10.0 | 20.0 | 2.00x | kq |\
+                        """);
+    }
+
+    @Test
     void missingOrZeroMeasurementGivesNoRatio() {
         store(RATE, List.of(samples(RATE, KQ, 5)));
         store(DELAY, List.of(samples(DELAY, KQ, 5), samples(DELAY, REFERENCE, 0)));

@@ -41,7 +41,7 @@ class ReadmeClaimsTest {
                 Objects.requireNonNull(Comparison.report(ROOT).files().get(page))
                         .lines()
                         .map(line -> line.split("\\s*\\|\\s*", -1))
-                        .filter(cells -> cells.length == 9 && cells[4].endsWith("x"))
+                        .filter(cells -> cells.length >= 8 && cells[4].endsWith("x"))
                         .map(cells -> new Line(cells[1], cells[3], cells[5]))
                         .toList();
     }

@@ -3,6 +3,7 @@ package io.kq.benchmark.compare.report;
 import static io.kq.benchmark.compare.report.Contender.KQ;
 import static io.kq.benchmark.compare.report.Contender.KQ_CLIENT;
 import static io.kq.benchmark.compare.report.Contender.REFERENCE;
+import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -10,11 +11,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Markdown tables of results. */
 public final class Tables {
 
     private static final String ABSENT = "-";
+    private static final String LEFT = "---";
+    private static final String RIGHT = "--:";
+
+    private record Column(String heading, String alignment, Function<Outcome, String> cell) {}
 
     private Tables() {}
 
@@ -24,38 +30,54 @@ public final class Tables {
      * @param reference the name of what kq is compared with
      */
     public static String full(List<Row> rows, Results results, String reference) {
-        List<String> lines = new ArrayList<>();
-        String jitHeading = "JIT (%): " + reference + ", kq";
-        lines.add(
-                line("Workload", reference, "kq", "Ratio", "Ahead", "kq, own client", jitHeading));
-        lines.add("|---|--:|--:|--:|---|--:|--:|");
-        for (Outcome outcome : results.outcomes(rows)) {
-            lines.add(
-                    line(
-                            outcome.row().title(),
-                            outcome.of(REFERENCE).map(Summary::withRange).orElse(ABSENT),
-                            outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
-                            ratio(outcome),
-                            ahead(outcome, reference),
-                            outcome.of(KQ_CLIENT).map(Summary::withRange).orElse(ABSENT),
-                            percent(outcome.jit(REFERENCE)) + ", " + percent(outcome.jit(KQ))));
+        List<Outcome> outcomes = results.outcomes(rows);
+        List<Column> columns = new ArrayList<>();
+        columns.add(new Column("Workload", LEFT, outcome -> outcome.row().title()));
+        columns.add(samples(reference, REFERENCE));
+        columns.add(samples("kq", KQ));
+        columns.add(new Column("Ratio", RIGHT, Tables::ratio));
+        columns.add(new Column("Ahead", LEFT, outcome -> ahead(outcome, reference)));
+        if (outcomes.stream().anyMatch(outcome -> outcome.of(KQ_CLIENT).isPresent())) {
+            columns.add(samples("kq, own client", KQ_CLIENT));
         }
-        return String.join("\n", lines) + "\n\n" + runs(results);
+        columns.add(
+                new Column(
+                        "JIT (%): " + reference + ", kq",
+                        RIGHT,
+                        outcome ->
+                                percent(outcome.jit(REFERENCE)) + ", " + percent(outcome.jit(KQ))));
+        return table(columns, outcomes) + "\n\n" + runs(results);
     }
 
     /** The same for workloads in which kq runs alone. */
     public static String alone(List<Row> rows, Results results) {
+        List<Column> columns =
+                List.of(
+                        new Column("Workload", LEFT, outcome -> outcome.row().title()),
+                        samples("kq", KQ),
+                        new Column("JIT (%)", RIGHT, outcome -> percent(outcome.jit(KQ))));
+        return table(columns, results.outcomes(rows)) + "\n\n" + runs(results);
+    }
+
+    private static Column samples(String heading, Contender contender) {
+        return new Column(
+                heading,
+                RIGHT,
+                outcome -> outcome.of(contender).map(Summary::withRange).orElse(ABSENT));
+    }
+
+    private static String table(List<Column> columns, List<Outcome> outcomes) {
         List<String> lines = new ArrayList<>();
-        lines.add(line("Workload", "kq", "JIT (%)"));
-        lines.add("|---|--:|--:|");
-        for (Outcome outcome : results.outcomes(rows)) {
+        lines.add(line(columns.stream().map(Column::heading).toArray(String[]::new)));
+        lines.add(columns.stream().map(Column::alignment).collect(joining("|", "|", "|")));
+        for (Outcome outcome : outcomes) {
             lines.add(
                     line(
-                            outcome.row().title(),
-                            outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
-                            percent(outcome.jit(KQ))));
+                            columns.stream()
+                                    .map(column -> column.cell().apply(outcome))
+                                    .toArray(String[]::new)));
         }
-        return String.join("\n", lines) + "\n\n" + runs(results);
+        return String.join("\n", lines);
     }
 
     /** The medians of the README's rows, and of every row in which kq is behind. */
