@@ -78,7 +78,24 @@ SCRIPTS = {
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
-# The only slow jobs that are left out near CI's time limit. A job that guards stored data or access must not be here.
+# These run first, and are never left out. With Maven's part, they must fit into CI's time limit on the slowest machine.
+REQUIRED = (
+    *ARCHIVING,
+    "linters",
+    "protos",
+    "scheduler",
+    "DedicatedControllersIT",
+    "InspectIT",
+    "JobOrderAndTimeIT",
+    "MovedVotersIT",
+    "ReplaceAllDisksIT",
+    "ReplicaReadsIT",
+    "RolledBackVoterIT",
+    "SchemaClusterIT",
+    "VolumeRollbackIT",
+)
+
+# These slow jobs run last, so they are the first to be left out. A job that guards stored data or access must not be here.
 DEFERRED = (
     # They show that the simulations, which always run, find planted bugs.
     "DataPlaneSimulationTest",

@@ -90,18 +90,20 @@ def due_rotation(rotating: list[Job], share: int | None) -> list[Job]:
     return [job for job in rotating if job in due]
 
 
-def select(jobs: list[Job], options: argparse.Namespace) -> tuple[list[Job], list[Job]]:
-    """The jobs that must run, and those that follow if there is time."""
+def select(jobs: list[Job], options: argparse.Namespace) -> list[list[Job]]:
+    """The jobs that must run, and then the stages that follow while there is time."""
     if options.all:
-        return jobs, []
+        return [jobs]
     if options.only:
         if unknown := set(options.only) - {job.name for job in jobs}:
             sys.exit(f"error: there is no job '{min(unknown)}'\n  next: .ci/jobs.py --all --list")
-        return [job for job in jobs if job.name in options.only], []
-    required = [job for job in jobs if job.tag == "slow" and job.name not in catalog.DEFERRED]
+        return [[job for job in jobs if job.name in options.only]]
+    required = [job for job in jobs if job.name in catalog.REQUIRED]
+    slow = [job for job in jobs if job.tag == "slow" and job.name not in catalog.REQUIRED + catalog.DEFERRED]
     deferred = [job for job in jobs if job.name in catalog.DEFERRED]
     short = [job for job in jobs if job.tag == "rotation" and not job.rotates]
-    return required, deferred + short + due_rotation([job for job in jobs if job.rotates], options.share)
+    # One last stage, so that its short jobs run beside a long one instead of before it.
+    return [required, slow, deferred + short + due_rotation([job for job in jobs if job.rotates], options.share)]
 
 
 def report(results: list[Result], left_out: list[Job]) -> str:
@@ -114,32 +116,37 @@ def report(results: list[Result], left_out: list[Job]) -> str:
     return f"{failures}{omissions}{passed} passed, {failed} failed, {skipped} skipped\n"
 
 
-def print_plan(required: list[Job], rotating: list[Job], workers: int) -> None:
-    for job in sorted(required, key=schedule.priority) + rotating:
-        print(f"{job.expected_seconds:4d} s  {job.tag:8}  {job.name:28}  {shlex.join(job.command)}")
-    first, then = (round(schedule.estimate_seconds(jobs, workers) / 60) for jobs in (required, rotating))
-    print(f"about {first} minutes with {workers} workers, and {then} for the rotation")
+def print_plan(stages: list[list[Job]], workers: int) -> None:
+    for stage in stages:
+        for job in sorted(stage, key=schedule.priority):
+            print(f"{job.expected_seconds:4d} s  {job.tag:8}  {job.name:28}  {shlex.join(job.command)}")
+        print(f"about {round(schedule.estimate_seconds(stage, workers) / 60)} minutes with {workers} workers")
 
 
 def run(jobs: list[Job], options: argparse.Namespace) -> int:
     began = time.monotonic() - options.elapsed
-    required, rotating = select(jobs, options)
+    required, *later = select(jobs, options)
     workers = machine_workers()
     file = record_file()
     earlier = record.read(file) if file and options.all else {}
     results = list(earlier.values())
     print(f"record: {file}, {len(earlier)} jobs taken from it" if file else "no record: not a clean checkout", flush=True)
 
-    def on_result(result: Result) -> None:
+    taken_seconds: dict[Job, int] = {}
+
+    def in_time(waiting: list[Job]) -> list[Job]:
+        return schedule.ending_in_time(waiting, time.monotonic() - began, schedule.slowdown(taken_seconds))
+
+    def on_result(job: Job, result: Result) -> None:
         results.append(result)
+        taken_seconds[job] = result.seconds
         if file:
             record.append(file, result)
         remark = f" ({result.skipped} skipped)" if result.skipped else ""
         print(f"{'FAIL' if result.failed else 'ok  '} {result.seconds:4d} s  {result.name}{remark}", flush=True)
 
     run_jobs([job for job in required if job.name not in earlier], workers, ROOT, LOGS, on_result)
-    # In one queue, so that the short jobs run beside a long one instead of before it.
-    left_out = run_jobs(rotating, workers, ROOT, LOGS, on_result, began)
+    left_out = [job for stage in later for job in run_jobs(stage, workers, ROOT, LOGS, on_result, in_time)]
     write_durations(jobs, results)
     if options.results:
         options.results.write_text(report(results, left_out))
@@ -191,7 +198,7 @@ def main() -> int:
     print(f"seed from the commit's hash: {seed}", flush=True)
     jobs = catalog.find_jobs(classes, read_durations(), seed)
     if options.list:
-        print_plan(*select(jobs, options), machine_workers())
+        print_plan(select(jobs, options), machine_workers())
         return 0
     # As an exception, so that the running jobs are stopped.
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))

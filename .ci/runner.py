@@ -1,7 +1,6 @@
 """Runs jobs as processes, and reads their results from their output."""
 
 import contextlib
-import math
 import os
 import re
 import signal
@@ -11,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from record import Result
-from schedule import Job, ending_in_time, next_job
+from schedule import Job, next_job
 
 TIMEOUT_SECONDS_MIN = 1200
 POLL_SECONDS = 0.1
@@ -76,15 +75,20 @@ class RunningJob:
 
 
 def run_jobs(
-    jobs: list[Job], workers: int, root: Path, logs: Path, on_result: Callable[[Result], None], began: float = math.inf
+    jobs: list[Job],
+    workers: int,
+    root: Path,
+    logs: Path,
+    on_result: Callable[[Job, Result], None],
+    startable: Callable[[list[Job]], list[Job]] = list,
 ) -> list[Job]:
-    """Given the monotonic time at which CI began, starts only jobs that should meet their deadlines, and returns the others."""
+    """Starts only the waiting jobs that `startable` selects, and returns those that never started."""
     logs.mkdir(parents=True, exist_ok=True)
     waiting = list(jobs)
     running: dict[Job, RunningJob] = {}
     try:
         while True:
-            while job := next_job(ending_in_time(waiting, time.monotonic() - began), list(running), workers):
+            while job := next_job(startable(waiting), list(running), workers):
                 waiting.remove(job)
                 running[job] = RunningJob(job, root, logs)
             if not running:
@@ -93,7 +97,7 @@ def run_jobs(
             for one in list(running.values()):
                 if result := one.poll():
                     del running[one.job]
-                    on_result(result)
+                    on_result(one.job, result)
     finally:
         for one in running.values():
             one.stop()

@@ -7,7 +7,7 @@ SHARE_SECONDS = 360
 # A rotation job of up to this duration is due every time.
 SHORT_SECONDS = 40
 ROTATION_DEADLINE_SECONDS = 3600
-# Short and deferred jobs are left out only when the run is about to exceed its limit of 90 minutes.
+# Other jobs are left out only when the run is about to exceed its limit of 90 minutes.
 SHORT_DEADLINE_SECONDS = 4800
 
 # A test and its three nodes.
@@ -68,8 +68,13 @@ def next_job(waiting: list[Job], running: list[Job], workers: int) -> Job | None
     return min(fitting, key=priority) if fitting else None
 
 
-def ending_in_time(jobs: list[Job], elapsed_seconds: float) -> list[Job]:
-    return [job for job in jobs if elapsed_seconds + job.expected_seconds <= job.deadline_seconds]
+def slowdown(taken_seconds: dict[Job, int]) -> float:
+    """How much longer than expected the finished jobs took. At least 1, so that a few quick jobs cannot cause a late start."""
+    return max(1.0, sum(taken_seconds.values()) / max(1, total_seconds(list(taken_seconds))))
+
+
+def ending_in_time(jobs: list[Job], elapsed_seconds: float, factor: float) -> list[Job]:
+    return [job for job in jobs if elapsed_seconds + job.expected_seconds * factor <= job.deadline_seconds]
 
 
 def estimate_seconds(jobs: list[Job], workers: int) -> int:

@@ -30,6 +30,12 @@ class ScheduleTest(unittest.TestCase):
         for cores, gibibytes, workers in (2, 24, 2), (16, 8, 2), (4, 1, 1), (64, 256, 8):
             self.assertEqual(schedule.worker_count(cores, gibibytes << 30), workers)
 
+    def test_a_slow_machine_starts_no_job_that_would_end_late(self) -> None:
+        queue = [fake("long", seconds=600), fake("short", seconds=60)]
+        for taken, names in (50, ["long", "short"]), (100, ["long", "short"]), (300, ["short"]):
+            factor = schedule.slowdown({fake("finished", seconds=100): taken})
+            self.assertEqual([job.name for job in schedule.ending_in_time(queue, 4200, factor)], names)
+
     def test_each_rotating_job_is_in_one_share(self) -> None:
         rotating = [fake(str(seconds), "rotation", seconds) for seconds in (50, 60, 300, 2000)]
         shares = schedule.divide(rotating)
@@ -50,14 +56,15 @@ class RunTest(unittest.TestCase):
         code = jobs.run(queue, jobs.parse([*arguments, "--results", str(self.root / "results")]))
         return code, (self.root / "started").read_text().split()
 
-    def test_a_late_run_leaves_out_only_rotation_jobs(self) -> None:
-        queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all")]
-        self.assertEqual(self.run_jobs(queue), (0, ["slow", "long", "short"]))
-        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["slow", "short"]))
-        self.assertEqual(self.run_jobs(queue, "--elapsed", "4800"), (0, ["slow"]))
-        for name in "short", "long":
+    def test_a_late_run_leaves_out_the_rotation_first_and_never_a_required_job(self) -> None:
+        queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all"), fake("linters")]
+        self.assertEqual(self.run_jobs(queue), (0, ["linters", "slow", "long", "short"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["linters", "slow", "short"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "4765"), (0, ["linters", "slow"]))
+        self.assertEqual(self.run_jobs(queue, "--elapsed", "4800"), (0, ["linters"]))
+        for name in "slow", "short", "long":
             self.assertIn(f"left out for lack of time: {name}\n", (self.root / "results").read_text())
-        self.assertIn("1 passed, 0 failed, 2 skipped\n", (self.root / "results").read_text())
+        self.assertIn("1 passed, 0 failed, 3 skipped\n", (self.root / "results").read_text())
         self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
 
     def test_a_deferred_job_runs_last_unless_the_limit_is_near(self) -> None:
@@ -208,11 +215,11 @@ class CheckoutTest(unittest.TestCase):
 
     def test_suites_that_guard_data_are_never_left_out(self) -> None:
         found = catalog.find_jobs(self.classes, jobs.read_durations(), 1)
-        required, _ = jobs.select(found, jobs.parse(["--share", "0"]))
+        required, *_ = jobs.select(found, jobs.parse(["--share", "0"]))
         suites = "DedicatedControllers Inspect JobOrderAndTime MovedVoters ReplaceAllDisks ReplicaReads RolledBackVoter"
         suites += " SchemaCluster VolumeRollback"
         self.assertEqual({f"{name}IT" for name in suites.split()} - {job.name for job in required}, set())
-        self.assertEqual(set(catalog.DEFERRED) - {job.name for job in found}, set())
+        self.assertEqual(set(catalog.REQUIRED + catalog.DEFERRED) - {job.name for job in found}, set())
 
     def assert_exist(self, tests: list[str]) -> None:
         self.assertTrue(tests)
