@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "preferred: the first replica becomes the leader if it is in sync. No data is",
             "lost. The cluster does this automatically some time after a broker returns.",
-            "unclean: for partitions without a leader. The live replica with the largest log",
+            "unclean: for partitions without a leader. The live replica with the newest log",
             "becomes the leader. Acknowledged records that it lacks ARE LOST.",
             "If possible, start the brokers that have those records first.",
             "",

@@ -222,7 +222,7 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
      * Elects partition leaders.
      *
      * @param unclean if false, elects the preferred leaders. If true, elects the running replica
-     *     with the largest log for each partition without a leader; committed records that this
+     *     with the newest log for each partition without a leader; committed records that this
      *     replica lacks are lost
      * @param partitions if empty, all partitions
      * @return one outcome for each requested partition or, for all partitions, only those that

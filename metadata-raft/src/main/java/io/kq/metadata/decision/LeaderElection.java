@@ -102,7 +102,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
     }
 
     /**
-     * Elects the replica with the largest log, unless a clean election has become possible
+     * Elects the replica with the newest log, unless a clean election has become possible
      * meanwhile.
      */
     private Optional<PartitionImage> electUnclean(

@@ -178,7 +178,7 @@ public interface MetadataOperation<R> {
      * PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE.
      *
      * @param unclean if false, elects preferred leaders. If true, gives each leaderless partition
-     *     the running replica with the largest log, although it may lack committed records
+     *     the running replica with the newest log, although it may lack committed records
      * @param partitions empty for all partitions
      * @param surveys filled in by the controller before it decides; callers leave it empty
      */

@@ -57,7 +57,7 @@ public final class UncleanElectionPolicy {
     }
 
     /**
-     * Elects the replica with the largest log in each surveyed partition for which no election
+     * Elects the replica with the newest log in each surveyed partition for which no election
      * without data loss is possible.
      */
     public Decision<List<ElectionResult>> elect(List<LogSurvey> surveys, MetadataImage image) {
@@ -93,7 +93,7 @@ public final class UncleanElectionPolicy {
             return Optional.empty();
         }
         List<Answer> reports = ElectionDecisions.current(survey, partition, image);
-        // A live replica that has not reported yet may have the largest log.
+        // A live replica that has not reported yet may have the newest log.
         boolean allReported =
                 reports.stream()
                         .map(Answer::brokerId)
