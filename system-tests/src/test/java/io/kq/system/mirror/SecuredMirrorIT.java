@@ -82,6 +82,7 @@ class SecuredMirrorIT {
                     "the record is copied",
                     () -> admin.run("mirror verify old" + ACCEPT).exitCode() == 0);
             checkRights(admin, user("viewer", west, "viewer", "west"));
+            addTopicUnderLocalGrant(source, admin);
             mistypePassword(east, admin);
             admin.ok("cluster backup " + path("west/backup"));
             assertThat(admin.run("mirror promote old --fence").err())
@@ -123,6 +124,21 @@ class SecuredMirrorIT {
             Ran ran = viewer.run("mirror " + command + " old");
             assertThat(ran.exitCode()).as("%s", ran).isEqualTo(DENIED);
         }
+    }
+
+    private static void addTopicUnderLocalGrant(User source, User admin) {
+        String grant =
+                " --allow-principal User:viewer --operation Read --topic pay"
+                        + " --resource-pattern-type prefixed";
+        admin.ok("acls --add" + grant);
+        source.ok("topics --create --topic payroll --partitions 1");
+        eventually(
+                "the wait is reported",
+                () -> admin.ok("mirror describe old").contains("New topics wait"));
+        assertThat(admin.ok("topics --list")).doesNotContain("payroll");
+
+        admin.ok("acls --remove --force" + grant);
+        eventually("the topic is copied", () -> admin.ok("topics --list").contains("payroll"));
     }
 
     /** Kafka's client quotes the second half of a password that has a space and no quotes. */

@@ -21,16 +21,21 @@ public final class Exposure {
 
     /** The unaccepted differences that the new copies would have after a sync. Changes nothing. */
     public static List<String> of(Round creation) {
-        Round preview = creation.preview();
         List<String> topics =
-                new TopicSync(preview)
+                new TopicSync(creation)
                         .selected().stream()
                                 .map(SourceCluster.Topic::name)
-                                .filter(name -> becomesCopy(preview, name))
+                                .filter(name -> becomesCopy(creation, name))
                                 .toList();
+        return of(creation, topics);
+    }
+
+    /** The same for copies of these topics. */
+    public static List<String> of(Round creation, List<String> topics) {
         if (topics.isEmpty()) {
             return List.of();
         }
+        Round preview = creation.preview();
         LinkSync.previewAccess(preview);
         Grantees grantees =
                 new Grantees(new TreeSet<>(topics), preview.image().acls(), preview.local());

@@ -3,6 +3,7 @@ package io.kq.mirror.control;
 import io.kq.broker.health.Finding;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.compare.Exposure;
 import io.kq.mirror.schemas.SchemaSync;
 import io.kq.mirror.sync.GroupSnapshot;
 import io.kq.mirror.sync.Leaders;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /** What the controller knows of a mirror beside the metadata. Any thread. */
 final class LinkStatus {
 
-    private final LinkSync sync = new LinkSync();
+    private final LinkSync sync = new LinkSync(Exposure::of);
     private final SchemaSync schemas = new SchemaSync();
     private final DeviationWatch deviations = new DeviationWatch();
     private volatile List<String> problems = List.of();

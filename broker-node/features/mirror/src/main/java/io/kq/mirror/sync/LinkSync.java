@@ -12,12 +12,19 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 /**
  * Orders the syncs of one mirror, which its background thread and commands both run. Any thread.
  */
 public final class LinkSync {
 
+    /** Finds the unaccepted access that copies of these topics would have beyond the source's. */
+    public interface ExposureCheck {
+        List<String> of(Round round, List<String> topics);
+    }
+
+    private final ExposureCheck exposure;
     private final ReentrantLock rulesLock = new ReentrantLock(true);
     private final ReentrantLock groupsLock = new ReentrantLock(true);
 
@@ -26,6 +33,10 @@ public final class LinkSync {
 
     /** The same among those that covered all topics. */
     private volatile OptionalLong wholeNanos = OptionalLong.empty();
+
+    public LinkSync(ExposureCheck exposure) {
+        this.exposure = exposure;
+    }
 
     /** The cheap part, with the configs of only some topics. */
     public void topicsAndAcls(Round round, Set<String> withConfigs) {
@@ -37,7 +48,7 @@ public final class LinkSync {
                     round.attempt(
                             "The topics",
                             acls(round, Takeover.NONE, false)
-                                    ? () -> topics.sync(withConfigs::contains, false)
+                                    ? () -> syncTopics(round, withConfigs::contains, false)
                                     : () -> topics.syncConfigs(withConfigs::contains));
                 });
     }
@@ -59,7 +70,7 @@ public final class LinkSync {
                     if (acls(round, takeover, true)) {
                         round.attempt(
                                 "The topics",
-                                () -> current.addAll(topics.sync(name -> true, reverse)));
+                                () -> current.addAll(syncTopics(round, name -> true, reverse)));
                         round.attempt("The topics", topics::reportUnreadable);
                     } else {
                         // Records keep arriving in the existing copies.
@@ -147,6 +158,33 @@ public final class LinkSync {
         round.report()
                 .differs("New topics and partitions wait until the ACLs are copied or skipped.");
         return false;
+    }
+
+    private Set<String> syncTopics(Round round, Predicate<String> withConfigs, boolean adopts) {
+        TopicSync topics = new TopicSync(round);
+        List<String> absent = topics.absent();
+        return topics.sync(
+                withConfigs, admits(round, absent) ? Set.copyOf(absent) : Set.of(), adopts);
+    }
+
+    /**
+     * Holds back the new topics while any of them would have wider access here. A cluster that
+     * cannot store the operator's acceptance only reports that access, once the copy exists.
+     */
+    private boolean admits(Round round, List<String> topics) {
+        if (round.mode() != Round.Mode.APPLY || !round.target().storesAccessDecisions()) {
+            return true;
+        }
+        List<String> wider = exposure.of(round, topics);
+        if (!wider.isEmpty()) {
+            round.report()
+                    .differs(
+                            "New topics wait, because this cluster would give wider access to them"
+                                    + " than the source. Revoke that access here, or repeat 'kq"
+                                    + " mirror create' with --replace and --accept.");
+            wider.forEach(round.report()::differs);
+        }
+        return wider.isEmpty();
     }
 
     private static void locked(ReentrantLock lock, Round round, Runnable work) {

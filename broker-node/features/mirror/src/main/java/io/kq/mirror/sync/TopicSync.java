@@ -43,6 +43,14 @@ public record TopicSync(Round round) {
                 .toList();
     }
 
+    /** The selected topics whose names are free here. */
+    List<String> absent() {
+        return selected().stream()
+                .filter(topic -> local(topic).isEmpty())
+                .map(SourceCluster.Topic::name)
+                .toList();
+    }
+
     /** The selected topics with a partition that has no copy. */
     public List<String> uncopied() {
         return selected().stream()
@@ -100,16 +108,19 @@ public record TopicSync(Round round) {
      * Creates and grows the copies.
      *
      * @param withConfigs the existing ones whose configs are followed too
+     * @param admitted the topics that may be created
      * @param adopts a writable topic of the same name becomes the copy
      * @return the copies that now have the source's configs
      */
-    Set<String> sync(Predicate<String> withConfigs, boolean adopts) {
+    Set<String> sync(Predicate<String> withConfigs, Set<String> admitted, boolean adopts) {
         List<SourceCluster.Topic> topics = selected();
         Map<String, SourceAdmin.Configs> configs =
                 configs(
                         topics.stream()
                                 .filter(topic ->
-                                        withConfigs.test(topic.name()) || local(topic).isEmpty())
+                                        local(topic).isPresent()
+                                                ? withConfigs.test(topic.name())
+                                                : admitted.contains(topic.name()))
                                 .map(SourceCluster.Topic::name)
                                 .toList());
         Set<String> current = new HashSet<>();
@@ -117,7 +128,8 @@ public record TopicSync(Round round) {
             Optional<SourceAdmin.Configs> known = Optional.ofNullable(configs.get(topic.name()));
             TopicImage local = local(topic).orElse(null);
             if (local == null) {
-                known.ifPresent(effective -> create(topic, effective, Optional.empty()));
+                known.filter(_ -> admitted.contains(topic.name()))
+                        .ifPresent(effective -> create(topic, effective, Optional.empty()));
             } else if (!isCopy(local) && adopts) {
                 adopt(topic, local);
             } else if (!isCopy(local)) {

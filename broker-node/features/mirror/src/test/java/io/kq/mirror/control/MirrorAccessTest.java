@@ -8,6 +8,7 @@ import io.kq.broker.health.Finding;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MirrorOperation;
 import io.kq.mirror.source.AccessSettings;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorCommand;
 import io.kq.protocol.mirror.MirrorNote;
@@ -455,6 +456,67 @@ class MirrorAccessTest {
         assertThat(health()).hasSize(1);
         assertThat(mirror.failOver().warnings()).anyMatch(line -> line.contains("User:former"));
         assertThat(health()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"revoked", "accepted"})
+    void aNewTopicWaitsWhileItWouldHaveWiderAccess(String remedy) {
+        String grant = "acl ALLOW User:former READ pay*";
+        add(local, grant);
+        create(MirrorSelection.ALL);
+
+        east.createTopic("payroll", Map.of());
+        syncFully();
+
+        assertThat(west.image().topic("payroll")).isEmpty();
+        assertThat(mirror.status().findings())
+                .anyMatch(one -> one.kind().name().equals("MIRROR_FAILING"));
+        assertThat(mirror.verify().differences())
+                .anyMatch(line -> line.contains("New topics wait"))
+                .anyMatch(line -> line.contains("--accept access:User:former"));
+        assertThatThrownBy(() -> mirror.promote(false)).isInstanceOf(RejectedException.class);
+        assertThat(west.image().topic("payroll")).isEmpty();
+
+        if (remedy.equals("revoked")) {
+            remove(local, grant);
+        } else {
+            create(MirrorSelection.ALL, "access:User:former");
+            mirror.changeController();
+        }
+        east.createTopic("payments", Map.of());
+        assertThat(health()).isEmpty();
+        assertThat(west.image().topic("payroll")).isPresent();
+        assertThat(west.image().topic("payments")).isPresent();
+    }
+
+    @Test
+    void aNewTopicWaitsForALoginThatOnlyThisClusterHas() {
+        east.asSource.exports = false;
+        add(source, "password alice");
+        add(local, "password former");
+        create(MirrorSelection.ALL);
+
+        add(source, "acl ALLOW User:former READ payroll");
+        east.createTopic("payroll", Map.of());
+        syncFully();
+
+        assertThat(west.image().topic("payroll")).isEmpty();
+    }
+
+    @Test
+    void theCopiesFollowTheSourceWhileANewTopicWaits() {
+        add(local, "acl ALLOW User:former READ pay*");
+        add(source, "acl ALLOW User:shop READ orders");
+        create(MirrorSelection.ALL);
+        east.createTopic("payroll", Map.of());
+
+        remove(source, "acl ALLOW User:shop READ orders");
+        east.submit(new MetadataOperation.AddPartitions("orders", 3, List.of(), false));
+        syncFully();
+
+        assertThat(allows("shop", "orders")).isFalse();
+        assertThat(west.image().topic("orders").orElseThrow().partitions()).hasSize(3);
+        assertThat(mirror.failOver().warnings()).anyMatch(line -> line.contains("payroll"));
     }
 
     @Test
