@@ -10,6 +10,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -36,6 +37,9 @@ final class RaftSettings {
     /** The most unacknowledged append requests to one follower of one group. */
     static final int APPENDS_IN_FLIGHT_MAX = 8;
 
+    /** A longer JVM pause closes the server, and with it the process. */
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
+
     private RaftSettings() {}
 
     static RaftProperties of(RaftConfig config, RaftLogBudget budget) {
@@ -49,8 +53,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setRemovedGroupsDir(
                 properties, config.directory().resolve("removed").toFile());
         RaftServerConfigKeys.setStorageFreeSpaceMin(properties, FREE_SPACE_MIN);
-        // A longer JVM pause closes the server, and with it the process.
-        RaftServerConfigKeys.setCloseThreshold(properties, millis(Duration.ofMinutes(5)));
+        RaftServerConfigKeys.setCloseThreshold(properties, millis(PAUSE_MAX));
         return properties;
     }
 
@@ -64,9 +67,10 @@ final class RaftSettings {
         // round cancels a request anyway, so the deadline only has to cover the longest round.
         Rpc.setRequestTimeout(properties, millis(max.multipliedBy(ElectionBackoff.FACTOR_MAX)));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // How long a leader that lost its majority waits before it starts an election.
+        // The server reads this once, as the JVM pause after which its leaders step down. Nobody
+        // can have replaced a single voter. If others join, a lost majority still ends its term.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                properties, millis(max.multipliedBy(3)));
+                properties, millis(config.voters().size() == 1 ? PAUSE_MAX : max.multipliedBy(3)));
         // A follower whose timer fires later than this waits another whole timeout. With the
         // default of 300 ms a voter that is short of CPU would rarely start an election. Pre-vote
         // makes a needless try harmless.
@@ -76,6 +80,20 @@ final class RaftSettings {
         // Submitters in this JVM never acknowledge replies, so each reply stays in the cache until
         // it expires.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(Duration.ofSeconds(10)));
+    }
+
+    /**
+     * Sets how long a leader that lost its majority waits before it starts an election. The server
+     * first reads the same setting for JVM pauses, and then opens its groups while it is still
+     * being built. Only its request for a state machine comes between the two.
+     */
+    static StateMachine.Registry withStepDownWait(
+            StateMachine.Registry machines, RaftProperties properties, RaftConfig config) {
+        return group -> {
+            RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                    properties, millis(config.electionTimeoutMax().multipliedBy(3)));
+            return machines.apply(group);
+        };
     }
 
     /**

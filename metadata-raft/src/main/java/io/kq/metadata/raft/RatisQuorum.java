@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.protocol.ClientId;
@@ -239,12 +240,14 @@ public final class RatisQuorum implements AutoCloseable {
                         config.directory(),
                         new RaftPortGuard(self, tls, appends, timeouts::onVoteRequest)));
         tls.ifPresent(port -> GrpcConfigKeys.TLS.setConf(parameters, port.forRatis()));
+        RaftProperties properties = RaftSettings.of(config, budget);
         RaftServer server =
                 RaftServer.newBuilder()
                         .setServerId(self)
                         .setGroup(RaftNames.group(clusterId, config))
-                        .setStateMachineRegistry(machines::of)
-                        .setProperties(RaftSettings.of(config, budget))
+                        .setStateMachineRegistry(
+                                RaftSettings.withStepDownWait(machines::of, properties, config))
+                        .setProperties(properties)
                         .setParameters(parameters)
                         // The builder's default would wipe the directory.
                         .setOption(RaftStorage.StartupOption.RECOVER)

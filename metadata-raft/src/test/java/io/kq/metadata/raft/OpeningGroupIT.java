@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -41,6 +42,27 @@ class OpeningGroupIT {
                             ClientId.randomId());
 
             assertThat(group.silences()).isEmpty();
+        }
+    }
+
+    /** Once others have joined, a longer wait would keep that voter from standing for election. */
+    @Test
+    void aSingleVotersGroupGetsTheOrdinaryStepDownWait() throws IOException {
+        Voter self = voter(0);
+        RaftConfig config = RaftConfig.of(List.of(self), directory, self.host(), self.port());
+        RaftProperties properties = RaftSettings.of(config, RaftRecovery.recover(config));
+        try (RaftServer server =
+                RaftServer.newBuilder()
+                        .setServerId(RaftNames.peerId(self.nodeId(), self.directoryId()))
+                        .setGroup(RaftNames.group(CLUSTER, config))
+                        .setStateMachineRegistry(
+                                RaftSettings.withStepDownWait(
+                                        _ -> new BaseStateMachine(), properties, config))
+                        .setProperties(properties)
+                        .build()) {
+            assertThat(server.getDivision(RaftNames.groupId(CLUSTER)))
+                    .extracting("leaderStepDownWaitTime")
+                    .isEqualTo(RaftSettings.millis(config.electionTimeoutMax().multipliedBy(3)));
         }
     }
 
