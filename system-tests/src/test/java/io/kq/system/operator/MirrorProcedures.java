@@ -117,10 +117,24 @@ record MirrorProcedures(Company company) {
                     if (verified.err().contains("The source has the cluster id")) {
                         followRestoredSource();
                     } else if (verified.exitCode() != 0) {
+                        acceptForNewTopics(verified);
                         repairCopies();
                     }
                     return verified.exitCode() == 0;
                 });
+    }
+
+    /** Returns whether the command has said that a topic waits for this. */
+    private boolean acceptForNewTopics(Ran ran) {
+        if (!(ran.out() + ran.err()).contains("New topics wait")) {
+            return false;
+        }
+        Model standby = company.standby().model;
+        Set<String> accepted = accessDifferences(ran);
+        accepted.addAll(standby.accepted);
+        company.standby().kq(command("create") + SELECTION + " --replace" + accept(accepted));
+        standby.accepted = accepted;
+        return true;
     }
 
     private void followRestoredSource() {
@@ -153,10 +167,13 @@ record MirrorProcedures(Company company) {
             new Judge(company).checkRecords(standby);
             standby.model.remove(topic);
         }
-        standby.kq(
-                company.home().model.topics.containsKey(topic)
-                        ? command("resync") + " --topic " + topic
-                        : "topics delete " + topic);
+        if (company.home().model.topics.containsKey(topic)) {
+            String resync = command("resync") + " --topic " + topic;
+            Ran ran = standby.run(resync);
+            Site.succeeded(acceptForNewTopics(ran) ? standby.run(resync) : ran);
+        } else {
+            standby.kq("topics delete " + topic);
+        }
     }
 
     private void ensureCopying() {

@@ -133,6 +133,9 @@ record AccessComparison(Round round, List<String> topics) {
                 reportHiddenDefault(acls);
             }
         } catch (SourceException e) {
+            if (!e.isLasting()) {
+                throw e;
+            }
             round.report().warn(e.getMessage());
         }
         if (shown.allowsIfNoAcl().isEmpty()

@@ -74,6 +74,9 @@ record LoginComparison(Round round, Predicate<Principal> relevant) {
         try {
             there = round.source().admin().users();
         } catch (SourceException e) {
+            if (!e.isLasting()) {
+                throw e;
+            }
             round.report().uncheckedPasswords(passwords);
             round.report().unchecked("Users. " + e.getMessage());
             return;

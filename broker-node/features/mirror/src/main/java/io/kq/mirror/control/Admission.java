@@ -82,11 +82,15 @@ final class Admission {
             }
             return;
         }
-        target.forget(
+        List<String> dropped =
                 Intent.stored(target).accepted().stream()
                         .filter(name -> !accepted.contains(name))
-                        .map(MirrorNotes::accepted)
-                        .toList());
+                        .sorted()
+                        .toList();
+        for (String name : dropped) {
+            round.report().warn("The mirror no longer accepts " + name + ".");
+        }
+        target.forget(dropped.stream().map(MirrorNotes::accepted).toList());
         target.note(accepted.stream().sorted().map(MirrorNotes::accepted).toList());
     }
 }

@@ -235,6 +235,10 @@ record Lifecycle(Job job) {
         if (stale.isPresent()) {
             throw Job.refusal(stale.get() + " The copies may have those too, and are kept.");
         }
+        List<String> recreated = new TopicSync(round).recreatedOnSource(topics);
+        if (!job.status().sync().admitted(round, recreated).containsAll(recreated)) {
+            throw Job.refusal(String.join(" ", round.report().differences()));
+        }
         topics.forEach(new TopicSync(round)::recreate);
         if (!round.report().differences().isEmpty()) {
             throw Job.refusal(round.report().differences().get(0));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** What the controller knows of a mirror beside the metadata. Any thread. */
 final class LinkStatus {
 
-    private final LinkSync sync = new LinkSync(Exposure::of);
+    private final LinkSync sync = new LinkSync(Exposure::among);
     private final SchemaSync schemas = new SchemaSync();
     private final DeviationWatch deviations = new DeviationWatch();
     private volatile List<String> problems = List.of();

@@ -40,6 +40,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
@@ -380,8 +381,11 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
     }
 
     private static SourceException failed(String action, KafkaException cause) {
-        return new SourceException(
-                "Cannot " + action + " on the source: " + Errors.forException(cause).name() + ".");
+        String message =
+                "Cannot " + action + " on the source: " + Errors.forException(cause).name() + ".";
+        return cause instanceof RetriableException
+                ? new SourceException(message)
+                : SourceException.lasting(message);
     }
 
     @Override

@@ -19,11 +19,6 @@ import java.util.function.Predicate;
  */
 public final class LinkSync {
 
-    /** Finds the unaccepted access that copies of these topics would have beyond the source's. */
-    public interface ExposureCheck {
-        List<String> of(Round round, List<String> topics);
-    }
-
     private final ExposureCheck exposure;
     private final ReentrantLock rulesLock = new ReentrantLock(true);
     private final ReentrantLock groupsLock = new ReentrantLock(true);
@@ -83,6 +78,31 @@ public final class LinkSync {
                     round.part(Part.USERS, new UserSync(round, takeover)::sync);
                 });
         return current;
+    }
+
+    /**
+     * The topics that may get a new copy. It reports the others, to which this cluster would give
+     * wider access. A cluster that cannot store the operator's acceptance admits all.
+     */
+    public Set<String> admitted(Round round, List<String> topics) {
+        Set<String> admitted = new HashSet<>(topics);
+        if (round.mode() != Round.Mode.APPLY || !round.target().storesAccessDecisions()) {
+            return admitted;
+        }
+        ExposureCheck.Exposed exposed = exposure.among(round, topics);
+        if (!exposed.topics().isEmpty()) {
+            round.report()
+                    .differs(
+                            "New topics wait, because this cluster could give wider access to them"
+                                    + " than the source. Revoke that access here, or repeat 'kq"
+                                    + " mirror create' with all its options, --replace and a"
+                                    + " further --accept. The topics: "
+                                    + String.join(", ", exposed.topics())
+                                    + ".");
+            exposed.differences().forEach(round.report()::differs);
+            exposed.topics().forEach(admitted::remove);
+        }
+        return admitted;
     }
 
     /** Changes only the round's draft, and so needs no lock. */
@@ -162,29 +182,7 @@ public final class LinkSync {
 
     private Set<String> syncTopics(Round round, Predicate<String> withConfigs, boolean adopts) {
         TopicSync topics = new TopicSync(round);
-        List<String> absent = topics.absent();
-        return topics.sync(
-                withConfigs, admits(round, absent) ? Set.copyOf(absent) : Set.of(), adopts);
-    }
-
-    /**
-     * Holds back the new topics while any of them would have wider access here. A cluster that
-     * cannot store the operator's acceptance only reports that access, once the copy exists.
-     */
-    private boolean admits(Round round, List<String> topics) {
-        if (round.mode() != Round.Mode.APPLY || !round.target().storesAccessDecisions()) {
-            return true;
-        }
-        List<String> wider = exposure.of(round, topics);
-        if (!wider.isEmpty()) {
-            round.report()
-                    .differs(
-                            "New topics wait, because this cluster would give wider access to them"
-                                    + " than the source. Revoke that access here, or repeat 'kq"
-                                    + " mirror create' with --replace and --accept.");
-            wider.forEach(round.report()::differs);
-        }
-        return wider.isEmpty();
+        return topics.sync(withConfigs, admitted(round, topics.absent()), adopts);
     }
 
     private static void locked(ReentrantLock lock, Round round, Runnable work) {

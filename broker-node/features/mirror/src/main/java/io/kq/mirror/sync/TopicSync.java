@@ -239,6 +239,19 @@ public record TopicSync(Round round) {
         }
     }
 
+    /** Those of the copies whose names may now mean other topics on the source. */
+    public List<String> recreatedOnSource(List<TopicImage> copies) {
+        return copies.stream()
+                .filter(copy -> {
+                    SourceCluster.Topic topic = round.cluster().topics().get(copy.name());
+                    return topic != null
+                            && (topic.id().isEmpty()
+                                    || topic.replaces(copy.mirror().orElseThrow()));
+                })
+                .map(TopicImage::name)
+                .toList();
+    }
+
     /** Replaces a copy with an empty one, under a new topic id. */
     public void recreate(TopicImage copy) {
         SourceCluster.Topic topic = round.cluster().topics().get(copy.name());

@@ -45,8 +45,8 @@ record UserSync(Round round, Takeover takeover) {
                 .map(user ->
                         "User '"
                                 + user
-                                + "' cannot log in here. Use 'kq cluster import' or 'kq"
-                                + " users create'.")
+                                + "' cannot log in here. Use 'kq cluster import', or 'kq"
+                                + " users create' with the source's --mechanism.")
                 .forEach(round.report()::warn);
 
         EntryType<Login, ScramCredential> credentials =

@@ -50,6 +50,7 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
     ControllerContact contact = ControllerContact.CONFIRMED;
     boolean clusterRights = true;
     boolean describesConfigs = true;
+    boolean listsUsers = true;
     final Set<TopicPartition> offline = new HashSet<>();
     final Map<TopicPartition, Long> starts = new HashMap<>();
     final Set<String> hiddenTopics = new HashSet<>();
@@ -84,7 +85,7 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
 
     private MetadataImage clusterRequest() {
         if (!clusterRights) {
-            throw new SourceException("CLUSTER_AUTHORIZATION_FAILED");
+            throw SourceException.lasting("CLUSTER_AUTHORIZATION_FAILED");
         }
         return request();
     }
@@ -315,6 +316,9 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
 
     @Override
     public Map<String, Set<ScramMechanism>> users() {
+        if (!listsUsers) {
+            throw new SourceException("REQUEST_TIMED_OUT");
+        }
         Map<String, Set<ScramMechanism>> users = new HashMap<>();
         clusterRequest().users().byName().forEach((name, all) -> users.put(name, all.keySet()));
         return users;

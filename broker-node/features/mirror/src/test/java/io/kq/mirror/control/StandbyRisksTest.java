@@ -155,7 +155,7 @@ class StandbyRisksTest {
         east.asSource.shownSettings =
                 all -> {
                     if (!readable) {
-                        throw new SourceException("CLUSTER_AUTHORIZATION_FAILED");
+                        throw SourceException.lasting("CLUSTER_AUTHORIZATION_FAILED");
                     }
                     return AccessSettings.UNKNOWN;
                 };
