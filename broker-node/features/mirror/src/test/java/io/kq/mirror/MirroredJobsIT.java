@@ -2,6 +2,7 @@ package io.kq.mirror;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.KqAdmin;
@@ -12,12 +13,15 @@ import io.kq.protocol.mirror.MirrorSelection.Part;
 import io.kq.runtime.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -161,6 +165,68 @@ class MirroredJobsIT {
 
         target.set(ConfigResource.Type.TOPIC, "t-left", "share.retention.holders", "none");
         eventually("the release", () -> westStart("t-left") == 1);
+    }
+
+    @Test
+    void aPromotedTopicKeepsAnOverdueJobThatItsGroupHasSkipped() throws Exception {
+        skipAnOverdueJob("t-skipped");
+        Operator operator = mirror("skipped");
+        operator.promote(false);
+        operator.run(new MirrorCommand.Delete(true));
+
+        eventually("the hold", () -> westHolders("t-skipped").contains("unclaimed_jobs"));
+        assertThat(westStart("t-skipped")).isZero();
+    }
+
+    @Test
+    void aQueueWhoseTopicConfigsAreSkippedIsPromotedOnlyIfItsJobsMayExpire() throws Exception {
+        skipAnOverdueJob("t-bare");
+        source.writeFile(directory, "bare");
+        EnumSet<Part> skipped = EnumSet.range(Part.ACLS, Part.USERS);
+        skipped.add(Part.TOPIC_CONFIGS);
+        List<String> own = List.of("t-bare");
+        Operator operator = new Operator(westAdmin, "bare");
+        operator.create(new MirrorSelection(own, List.of(), own, List.of(), skipped, false, 0));
+        assertThat(operator.verify())
+                .singleElement()
+                .asString()
+                .contains("share.retention.holders");
+        assertThatThrownBy(() -> operator.promote(false)).hasMessageContaining("retention:t-bare");
+
+        operator.accepting("retention:t-bare").promote(false);
+        operator.run(new MirrorCommand.Delete(true));
+        target.set(ConfigResource.Type.TOPIC, "t-bare", "retention.ms", "100");
+
+        eventually("the loss of the job", () -> westStart("t-bare") > 0);
+    }
+
+    /** A group of the topic's name starts behind the job, and gains delays afterwards. */
+    private static void skipAnOverdueJob(String name) throws Exception {
+        source.create(name, Map.of("retention.ms", "100"));
+        try (var producer = source.producer(Map.of())) {
+            var job = Side.record(name, "overdue");
+            job.headers().add(DeliveryTime.HEADER, DeliveryTime.format(1));
+            producer.send(job).get();
+        }
+        var text = new StringDeserializer();
+        try (var worker =
+                new KafkaShareConsumer<>(source.with(Map.of("group.id", name)), text, text)) {
+            worker.subscribe(List.of(name));
+            eventually(
+                    "a worker that started at latest",
+                    () -> {
+                        source.write(name, "probe");
+                        long last = -1;
+                        for (var probe : worker.poll(Duration.ofMillis(500))) {
+                            last = probe.offset();
+                        }
+                        return last == source.end(name) - 1;
+                    });
+            worker.commitSync();
+        }
+        // The second change makes the topic record the group at once.
+        source.set(ConfigResource.Type.GROUP, name, "share.delivery.delay.ms", "0");
+        source.set(ConfigResource.Type.GROUP, name, "share.delivery.delay.ms", "1");
     }
 
     private static List<String> westHolders(String topic) {

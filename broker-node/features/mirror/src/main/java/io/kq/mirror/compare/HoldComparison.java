@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares how long each cluster keeps a topic's unfinished jobs beyond its retention. */
@@ -76,6 +77,29 @@ final class HoldComparison {
                 source,
                 policy,
                 () -> queueTopics.contains(copy.name()) ? holdOnSource(source, copy.name()) : 0);
+    }
+
+    /**
+     * The topics of copied share groups whose holders config may be missing here, because the
+     * mirror skips topic configs. A position then counts the jobs before it as finished, although
+     * the source may keep them as skipped. That includes groups without delays, which can gain them
+     * here.
+     */
+    Set<String> topicsWithUnreadHolds() {
+        if (!round.skips(MirrorSelection.Part.TOPIC_CONFIGS)
+                || round.mode() == Round.Mode.PREVIEW
+                || !round.source().recordsHolds()) {
+            return Set.of();
+        }
+        return round
+                .source()
+                .admin()
+                .groups(Names.groups(round.link().selection()), false, round.report()::warn)
+                .stream()
+                .filter(SourceGroup::share)
+                .flatMap(group -> group.positions().keySet().stream())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
     }
 
     /** Empty unless the source keeps the topic's jobs for a group that the mirror leaves out. */

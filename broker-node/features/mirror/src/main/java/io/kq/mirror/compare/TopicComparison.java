@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Compares the durability and retention that each topic will have after its cutover. */
@@ -27,6 +28,7 @@ record TopicComparison(Round round, List<String> topics) {
                         ? Map.of()
                         : round.reads().topicConfigs(topics, round.report()::unchecked);
         HoldComparison holds = new HoldComparison(round);
+        Set<String> unreadHolds = holds.topicsWithUnreadHolds();
         for (var original :
                 new TreeMap<>(round.source().admin().replicationFactors(topics)).entrySet()) {
             String name = original.getKey();
@@ -53,6 +55,13 @@ record TopicComparison(Round round, List<String> topics) {
                         name,
                         "has jobs of groups that are not copied",
                         leftOut);
+            }
+            if (unreadHolds.contains(name)) {
+                report(
+                        Deviation.RETENTION,
+                        name,
+                        "can lose jobs that its share groups have skipped",
+                        List.of("--skip topic-configs leaves out share.retention.holders"));
             }
             report(Deviation.RETENTION, name, "loses records earlier", shorter);
         }

@@ -61,6 +61,11 @@ public interface RemoteCluster extends AutoCloseable {
         return false;
     }
 
+    /** Whether the source records its holds on jobs in its topics' configs. */
+    default boolean recordsHolds() {
+        return false;
+    }
+
     /** With what Kafka's protocol leaves out. Empty unless the file sets {@code kq.copy.users}. */
     Optional<ClusterBackup.Rules> exportRules();
 

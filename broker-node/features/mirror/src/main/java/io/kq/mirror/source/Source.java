@@ -177,6 +177,11 @@ public final class Source implements RemoteCluster {
                 && !Capability.RECORDED_JOB_HOLDS.isSupportedAt(level);
     }
 
+    @Override
+    public boolean recordsHolds() {
+        return Capability.RECORDED_JOB_HOLDS.isSupportedAt(kafkaAdmin().kqLevel());
+    }
+
     private CompletableFuture<SourceGroup> readPositions(SourceGroup group) {
         return completedFuture(group.id())
                 .thenCompose(id -> kqAdmin().shareGroups().positions(id))
