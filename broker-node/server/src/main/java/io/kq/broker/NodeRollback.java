@@ -5,8 +5,11 @@ import io.kq.broker.partition.DiskHistory;
 import io.kq.broker.partition.files.SeenMetadata;
 import io.kq.broker.partition.files.SeenMetadataFile;
 import io.kq.runtime.FaultHandler;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Refuses the start, or halts the node, if the quorum's metadata is older than its disks. */
@@ -52,6 +55,18 @@ final class NodeRollback implements DiskHistory {
     @Override
     public void write(SeenMetadata seen) {
         files.forEach(file -> file.write(seen));
+    }
+
+    @Override
+    public Map<UUID, String> readLostHolds() {
+        Map<UUID, String> all = new HashMap<>();
+        files.forEach(file -> all.putAll(file.readLostHolds()));
+        return all;
+    }
+
+    @Override
+    public void deleteLostHolds() {
+        files.forEach(SeenMetadataFile::deleteLostHolds);
     }
 
     @Override

@@ -38,6 +38,12 @@ public record JobHolders(
     /** The value with which an operator gives up the unclaimed jobs. It is not stored. */
     public static final String RELEASED = "none";
 
+    /**
+     * The origin of a value that is newer than the backup from which its cluster was restored. That
+     * cluster may lack its groups' configs and positions.
+     */
+    public static final String LOST_ORIGIN = "lost";
+
     private static final String ORIGIN = "origin=";
     private static final String HOLD = "hold.ms=";
     private static final String GROUP = "group=";
@@ -76,6 +82,10 @@ public record JobHolders(
 
     public JobHolders withGroups(List<String> ids) {
         return new JobHolders(origin, holdMillis, ids, released, skipped, strict, copied);
+    }
+
+    public boolean isLost() {
+        return origin.equals(LOST_ORIGIN);
     }
 
     /** Counts all jobs before these offsets, by partition, as skipped too. */

@@ -2,7 +2,9 @@ package io.kq.broker.partition;
 
 import io.kq.broker.partition.files.SeenMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
 
 /**
  * Stores the newest metadata that the data directories have seen, and is notified when {@link
@@ -20,6 +22,17 @@ public interface DiskHistory {
 
     /** Writes the position to each directory. Blocking; one call at a time. */
     default void write(SeenMetadata seen) {}
+
+    /**
+     * The holders configs, by topic, that the directories had seen before a restore, and that its
+     * backup lacked. Blocking.
+     */
+    default Map<UUID, String> readLostHolds() {
+        return Map.of();
+    }
+
+    /** Called once the metadata has those holds again. Blocking. */
+    default void deleteLostHolds() {}
 
     /**
      * The broker epoch of the process that closed all directories cleanly; empty after an unclean

@@ -92,6 +92,8 @@ public final class PartitionRegistry implements AutoCloseable {
      * Stops the node if the cluster metadata is older than its logs, as after a restore of the
      * voters' disks.
      */
+    private final DiskHistory history;
+
     private final RollbackGuard rollbackGuard;
 
     /** The logs that were on the disks when this process started. */
@@ -144,7 +146,8 @@ public final class PartitionRegistry implements AutoCloseable {
                         fileThreads,
                         store.directories().size() > 1,
                         clock.nanoTime());
-        this.rollbackGuard = new RollbackGuard(nodeId, dependencies.history(), fileThreads);
+        this.history = dependencies.history();
+        this.rollbackGuard = new RollbackGuard(nodeId, history, fileThreads);
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
@@ -224,6 +227,10 @@ public final class PartitionRegistry implements AutoCloseable {
      */
     public PartitionLeader leaderOf(TopicIdPartition partition) {
         return routing.leaderOf(partition);
+    }
+
+    public DiskHistory history() {
+        return history;
     }
 
     /** Where consumers' reads go. Any thread. */

@@ -73,7 +73,7 @@ final class RollbackGuard {
         this.saved =
                 savedPositions.stream()
                         .max(Comparator.comparingLong(SeenMetadata::sequence))
-                        .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), Set.of(), false));
+                        .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), Map.of(), false));
     }
 
     boolean hasRefused() {

@@ -1,6 +1,7 @@
 package io.kq.broker.share;
 
 import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
@@ -215,19 +216,31 @@ public record HoldPolicy(
      * original do not read it yet. Any record may be their job, because a group's own delay also
      * applies to records without a delivery-time header. A mirror can leave groups out, so its copy
      * waits for each of them. A restored topic waits for any group, because it often has a new name
-     * and new readers.
+     * and new readers. A group of a {@linkplain LostHolds lost hold} counts only if a restore or a
+     * reset has set its position, because a new group can start behind its jobs.
      *
-     * @param arrived the holding groups that read the topic here
+     * @param readers the holding groups that read the topic here
      */
     boolean awaitsGroups(
-            TopicImage topic, MetadataImage image, Collection<String> arrived, long nowMillis) {
+            TopicImage topic, MetadataImage image, Collection<Group> readers, long nowMillis) {
+        boolean lost = stored.filter(JobHolders::isLost).isPresent();
+        List<String> arrived =
+                readers.stream()
+                        .filter(group -> !lost || group.isPositionedIn(topic.id()))
+                        .map(Group::id)
+                        .toList();
         long copiedMillis =
                 Math.max(
                         Math.max(topic.createdAtMillis(), image.cluster().createdAtMillis()),
                         topic.mirror().map(MirroredTopic::sinceMillis).orElse(0L));
         return inherited
                 && !arrived.containsAll(groups())
-                && (arrived.isEmpty() || topic.mirror().isPresent())
+                && (arrived.isEmpty() || awaitsEachGroup(topic, stored.orElseThrow()))
                 && (strict || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
+    }
+
+    /** Whether one group is not enough to end {@link #awaitsGroups}. */
+    public static boolean awaitsEachGroup(TopicImage topic, JobHolders inherited) {
+        return topic.mirror().isPresent() || inherited.isLost();
     }
 }

@@ -239,9 +239,11 @@ final class HoldRecorder {
                 lookup.holdersOf(topic.id()).stream()
                         .filter(group -> group.isCurrent() || policy.groups().contains(group.id()))
                         .toList();
-        List<String> confirmed = holders.stream().filter(Group::isCurrent).map(Group::id).toList();
+        List<Group> confirmed = holders.stream().filter(Group::isCurrent).toList();
         if (policy.awaitsGroups(topic, lookup.image(), confirmed, nowMillis)) {
-            List<String> all = Stream.concat(policy.groups().stream(), confirmed.stream()).toList();
+            List<String> all =
+                    Stream.concat(policy.groups().stream(), confirmed.stream().map(Group::id))
+                            .toList();
             return changeTo(policy.stored().orElseThrow().withGroups(all), topic);
         }
         if (confirmed.isEmpty()

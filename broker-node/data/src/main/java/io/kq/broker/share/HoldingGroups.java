@@ -88,6 +88,13 @@ final class HoldingGroups {
             return knowledge == Knowledge.CURRENT;
         }
 
+        /** Whether a reset, restore or mirror has set all its start offsets in a topic. */
+        boolean isPositionedIn(UUID topicId) {
+            return starts.entrySet().stream()
+                    .filter(start -> start.getKey().topicId().equals(topicId))
+                    .allMatch(start -> start.getValue().offset() != ShareStart.BY_CONFIG);
+        }
+
         /**
          * Whether the group holds, or may hold, a topic's jobs.
          *
@@ -123,8 +130,7 @@ final class HoldingGroups {
 
         /** See {@link HoldPolicy#awaitsGroups}. */
         boolean awaitsGroups(TopicImage topic, HoldPolicy policy, long nowMillis) {
-            List<String> ids = groups.stream().map(Group::id).toList();
-            return policy.awaitsGroups(topic, lookup.image(), ids, nowMillis);
+            return policy.awaitsGroups(topic, lookup.image(), groups, nowMillis);
         }
 
         /**

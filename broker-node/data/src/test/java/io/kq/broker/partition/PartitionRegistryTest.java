@@ -276,7 +276,7 @@ class PartitionRegistryTest {
                     public List<SeenMetadata> read() {
                         return List.of(
                                 new SeenMetadata(
-                                        1_000, Optional.empty(), Set.of(), Set.of(), false));
+                                        1_000, Optional.empty(), Set.of(), Map.of(), false));
                     }
 
                     @Override

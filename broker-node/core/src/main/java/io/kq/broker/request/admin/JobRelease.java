@@ -168,14 +168,14 @@ public final class JobRelease implements GroupAdmin.Holds {
     }
 
     /**
-     * Returns the holders config after a group's deletion. A promoted topic that still waits for
-     * other groups of its source releases no jobs, because they are those groups' too.
+     * Returns the holders config after a group's deletion. A copy that still waits for each other
+     * group of its original releases no jobs, because they are those groups' too.
      */
     private CompletableFuture<Optional<String>> without(String groupId, TopicImage topic) {
         JobHolders before = holders(topic).orElseThrow();
         List<String> others = before.groups().stream().filter(id -> !id.equals(groupId)).toList();
         boolean inherited = !before.origin().equals(HoldPolicy.origin(topic, metadata.image()));
-        return inherited && topic.mirror().isPresent() && !others.isEmpty()
+        return inherited && HoldPolicy.awaitsEachGroup(topic, before) && !others.isEmpty()
                 ? completedFuture(Optional.of(before.withGroups(others).format()))
                 : released(topic, others::contains);
     }

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kq.broker.capacity.Store;
 import io.kq.broker.capacity.StoreBudget;
 import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.share.LostHolds;
 import io.kq.broker.share.ObservedShares;
 import io.kq.broker.share.QueueHolds;
 import io.kq.broker.share.ShareBacklog;
@@ -64,6 +65,8 @@ final class LocalShares implements ShareNode, AutoCloseable {
     /** Keeps retention and compaction from deleting unfinished records. */
     private final QueueHolds holds;
 
+    private final LostHolds lostHolds;
+
     LocalShares(ShareHost host) {
         this.host = host;
         this.memory = budget(Store.SHARE_PARTITIONS, Long.MAX_VALUE);
@@ -93,6 +96,13 @@ final class LocalShares implements ShareNode, AutoCloseable {
                         new RoutedDirectory(host, router),
                         host.metadata()::image,
                         host::holdMillis);
+        this.lostHolds =
+                new LostHolds(
+                        host.partitions().history(),
+                        host.metadata()::image,
+                        host.topicConfigurer(),
+                        disk);
+        host.partitions().holds().add(lostHolds);
         host.partitions().holds().add(holds);
         partitions.passUnsentTo(router::returnUnsent);
     }
@@ -225,6 +235,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
     void cleanUp() {
         states.dropResigned();
         observed.expire();
+        lostHolds.cleanUp();
         holds.cleanUp();
         partitions.releaseDeparted(host.members());
         partitions.cleanUp((groupId, ids) ->

@@ -8,6 +8,7 @@ import io.kq.metadata.record.ControllerTerm;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -22,46 +23,51 @@ import java.util.stream.Stream;
  * @param term the controller term of that batch; empty below {@code metadata.version} 10
  * @param replicas the local logs that this metadata assigned to the node, or whose deletion was
  *     pending
- * @param topicsWithJobs the topics of those replicas that had recorded a scheduled job
+ * @param holders the {@link JobHolders} of those replicas' topics that had recorded jobs
  * @param refused whether the node has since detected a rollback and stopped
  */
 public record SeenMetadata(
         long sequence,
         Optional<ControllerTerm> term,
         Set<TopicIdPartition> replicas,
-        Set<UUID> topicsWithJobs,
+        Map<UUID, String> holders,
         boolean refused) {
 
     public SeenMetadata {
         replicas = Set.copyOf(replicas);
-        topicsWithJobs = Set.copyOf(topicsWithJobs);
+        holders = Map.copyOf(holders);
     }
 
     public static SeenMetadata of(MetadataImage image, Set<TopicIdPartition> replicas) {
         long sequence = image.cluster().lastBatchSequence();
-        Set<UUID> withJobs =
+        Map<UUID, String> holders =
                 replicas.stream()
                         .map(TopicIdPartition::topicId)
-                        .filter(id -> image.topic(id).filter(SeenMetadata::hasJobs).isPresent())
-                        .collect(Collectors.toSet());
+                        .distinct()
+                        .flatMap(id -> image.topic(id).stream())
+                        .filter(SeenMetadata::hasJobs)
+                        .collect(Collectors.toMap(TopicImage::id, SeenMetadata::holdersOf));
         return new SeenMetadata(
-                sequence, image.cluster().termAt(sequence), replicas, withJobs, false);
+                sequence, image.cluster().termAt(sequence), replicas, holders, false);
     }
 
     private static boolean hasJobs(TopicImage topic) {
-        return JobHolders.isHeld(
-                topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), ""));
+        return JobHolders.isHeld(holdersOf(topic));
+    }
+
+    private static String holdersOf(TopicImage topic) {
+        return topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
     }
 
     /** The topics of an image that had jobs here, but do not record any. */
     public Stream<TopicImage> lostHoldsIn(MetadataImage image) {
-        return topicsWithJobs.stream()
+        return holders.keySet().stream()
                 .flatMap(id -> image.topic(id).stream())
                 .filter(topic -> !hasJobs(topic));
     }
 
     public SeenMetadata asRefused() {
-        return new SeenMetadata(sequence, term, replicas, topicsWithJobs, true);
+        return new SeenMetadata(sequence, term, replicas, holders, true);
     }
 
     public HistoryPoint.Verdict in(ClusterInfo current) {

@@ -3,9 +3,11 @@ package io.kq.broker.partition.files;
 import io.kq.metadata.record.ControllerTerm;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.io.ChecksummedFile;
+import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +15,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code seen-metadata} of a data directory: a line for the position, then a line for each
- * topic with the partitions that the node hosts, and the word {@code jobs} if it has some.
+ * topic with the partitions that the node hosts, and {@code jobs=} with its holders config if it
+ * has jobs. A restore copies the holds that its backup lacks to {@code seen-metadata.former}.
  * Blocking; one writer at a time.
  */
 public final class SeenMetadataFile {
     private static final Logger LOG = LoggerFactory.getLogger(SeenMetadataFile.class);
 
     private static final String JOBS = "jobs";
+    private static final String HEADER = "kq-seen-metadata 1 ";
 
     private final ChecksummedFile file;
+    private final ChecksummedFile former;
 
     private boolean writesFail;
 
@@ -35,13 +41,18 @@ public final class SeenMetadataFile {
      * metadata log differs, ignores it.
      */
     public SeenMetadataFile(Path dataDirectory, String clusterId) {
-        this.file =
+        this.file = new ChecksummedFile(dataDirectory.resolve("seen-metadata"), HEADER + clusterId);
+        this.former =
                 new ChecksummedFile(
-                        dataDirectory.resolve("seen-metadata"), "kq-seen-metadata 1 " + clusterId);
+                        dataDirectory.resolve("seen-metadata.former"), HEADER + "former");
     }
 
     /** Empty if the file is missing, damaged or of another cluster. */
     public Optional<SeenMetadata> read() {
+        return read(file);
+    }
+
+    private static Optional<SeenMetadata> read(ChecksummedFile file) {
         try {
             List<String> lines = file.read();
             return lines.isEmpty() ? Optional.empty() : Optional.of(parse(lines));
@@ -53,13 +64,13 @@ public final class SeenMetadataFile {
 
     private static SeenMetadata parse(List<String> lines) {
         Set<TopicIdPartition> replicas = new HashSet<>();
-        Set<UUID> withJobs = new HashSet<>();
+        Map<UUID, String> holders = new HashMap<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split(" ", -1);
             UUID topicId = UUID.fromString(fields[0]);
             for (int i = 1; i < fields.length; i++) {
-                if (fields[i].equals(JOBS)) {
-                    withJobs.add(topicId);
+                if (fields[i].startsWith(JOBS)) {
+                    holders.put(topicId, fields[i].substring(JOBS.length()).replaceFirst("^=", ""));
                 } else {
                     replicas.add(new TopicIdPartition(topicId, Integer.parseInt(fields[i])));
                 }
@@ -78,7 +89,7 @@ public final class SeenMetadataFile {
                 Long.parseLong(position[0]),
                 term,
                 replicas,
-                withJobs,
+                holders,
                 Boolean.parseBoolean(position[1]));
     }
 
@@ -87,19 +98,8 @@ public final class SeenMetadataFile {
      * node detects fewer rollbacks and sets aside some logs that it could have deleted.
      */
     public void write(SeenMetadata seen) {
-        Map<UUID, StringBuilder> topics = new TreeMap<>();
-        for (TopicIdPartition id : seen.replicas()) {
-            topics.computeIfAbsent(id.topicId(), topicId -> new StringBuilder(topicId.toString()))
-                    .append(' ')
-                    .append(id.partition());
-        }
-        List<String> lines = new ArrayList<>();
-        String term = seen.term().map(SeenMetadataFile::format).orElse("");
-        lines.add(seen.sequence() + " " + seen.refused() + term);
-        topics.forEach((id, line) ->
-                lines.add(line + (seen.topicsWithJobs().contains(id) ? " " + JOBS : "")));
         try {
-            file.write(lines);
+            file.write(lines(seen));
             writesFail = false;
         } catch (IOException e) {
             if (!writesFail) {
@@ -110,6 +110,43 @@ public final class SeenMetadataFile {
             }
             writesFail = true;
         }
+    }
+
+    /** The holders configs, by topic, that restores have kept for this node to record again. */
+    public Map<UUID, String> readLostHolds() {
+        return read(former).map(SeenMetadata::holders).orElse(Map.of());
+    }
+
+    /** Adds to {@link #readLostHolds}, which may still have those of an earlier restore. */
+    public void addLostHolds(Map<UUID, String> holders) throws IOException {
+        Map<UUID, String> all = new HashMap<>(readLostHolds());
+        all.putAll(holders);
+        former.write(lines(new SeenMetadata(0, Optional.empty(), Set.of(), all, false)));
+    }
+
+    /** Only logs a failure, after which the next start records the holds once more. */
+    public void deleteLostHolds() {
+        try {
+            DurableFile.delete(former.path());
+        } catch (IOException e) {
+            LOG.warn("Failed to delete file={}: {}", former.path(), e.toString());
+        }
+    }
+
+    private static List<String> lines(SeenMetadata seen) {
+        Map<UUID, StringBuilder> topics = new TreeMap<>();
+        Function<UUID, StringBuilder> lineOf =
+                id -> topics.computeIfAbsent(id, first -> new StringBuilder(id.toString()));
+        for (TopicIdPartition id : seen.replicas()) {
+            lineOf.apply(id.topicId()).append(' ').append(id.partition());
+        }
+        seen.holders()
+                .forEach((id, value) -> lineOf.apply(id).append(" " + JOBS + "=").append(value));
+        List<String> lines = new ArrayList<>();
+        String term = seen.term().map(SeenMetadataFile::format).orElse("");
+        lines.add(seen.sequence() + " " + seen.refused() + term);
+        topics.values().forEach(line -> lines.add(line.toString()));
+        return lines;
     }
 
     private static String format(ControllerTerm term) {

@@ -132,6 +132,9 @@ public final class RestoreCommand {
                         : DivergedLogs.NONE;
         restore = restore.settingAside(diverged);
         restore.describe(outside.out());
+        // A restore to a point gives up the later records too.
+        NewerHolds holds = isPoint() ? NewerHolds.NONE : NewerHolds.find(node, restore.backup());
+        holds.describe(outside.out());
         diverged.requireNamed(options.setAside());
         ClusterBackup restored = restore.backup();
         if (node.isFounder()) {
@@ -161,6 +164,7 @@ public final class RestoreCommand {
             outside.err().println("Dry run: nothing changed. Add --execute to apply.");
             return;
         }
+        holds.keep();
         restore.execute(restored, outside.random(), outside.clock().epochMillis());
         restore.tellNext(outside.out());
     }

@@ -1,0 +1,125 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.partition.DiskHistory;
+import io.kq.broker.partition.files.SeenMetadataFile;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LostHoldsTest implements DiskHistory {
+    private static final String FORMER = "origin=t@1,hold.ms=9,group=b,skipped=0:7,strict=true";
+
+    private final HandMadeMetadata metadata = new HandMadeMetadata();
+    private SeenMetadataFile file;
+    private UUID topicId;
+    private LostHolds holds;
+    private boolean controllerDown;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        metadata.broker(1, 2001, 1);
+        metadata.metadataVersion(FeatureLevel.METADATA_0_6);
+        topicId = metadata.topic("jobs", Map.of(), 1);
+        new SeenMetadataFile(directory, "former").addLostHolds(Map.of(topicId, FORMER));
+        file = new SeenMetadataFile(directory, "restored");
+        holds = new LostHolds(this, metadata::image, this::configure, Runnable::run);
+    }
+
+    @Override
+    public Map<UUID, String> readLostHolds() {
+        return file.readLostHolds();
+    }
+
+    @Override
+    public void deleteLostHolds() {
+        file.deleteLostHolds();
+    }
+
+    @Test
+    void addsToTheGroupsAndSkipsOfTheBackup() {
+        store("origin=t@1,hold.ms=5,group=a,released=0:2@0,skipped=1:3");
+
+        holds.cleanUp();
+
+        assertThat(stored())
+                .isEqualTo(
+                        "origin=lost,hold.ms=9,group=a,group=b,skipped=0:7/1:3,strict=true,"
+                                + "copied=true");
+    }
+
+    @Test
+    void keepsItsFileUntilTwoRoundsHaveFoundTheHold() {
+        controllerDown = true;
+        rounds(3);
+        assertThat(readLostHolds()).containsValue(FORMER);
+
+        controllerDown = false;
+        rounds(2);
+        store(ownOrigin() + ",hold.ms=5,group=a");
+        rounds(2);
+        assertThat(stored()).contains("group=a,group=b");
+        assertThat(readLostHolds()).containsValue(FORMER);
+
+        rounds(1);
+        assertThat(readLostHolds()).isEmpty();
+    }
+
+    @Test
+    void doesNotUndoARelease() {
+        String released = ownOrigin() + ",hold.ms=9,released=0:8@0";
+        store(released);
+
+        rounds(2);
+
+        assertThat(stored()).isEqualTo(released);
+        assertThat(readLostHolds()).isEmpty();
+    }
+
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            holds.cleanUp();
+        }
+    }
+
+    private CompletableFuture<?> configure(AlterTopicConfigs change) {
+        if (controllerDown) {
+            return failedFuture(new RejectedException(ErrorCode.NOT_READY, "No controller."));
+        }
+        change.changes().values().forEach(value -> store(value.orElseThrow()));
+        return completedFuture(null);
+    }
+
+    private void store(String value) {
+        metadata.apply(
+                new TopicConfigChanged(topicId, "share.retention.holders", Optional.of(value)));
+    }
+
+    private String stored() {
+        return HoldPolicy.storedText(topic());
+    }
+
+    private String ownOrigin() {
+        return "origin=" + HoldPolicy.origin(topic(), metadata.image());
+    }
+
+    private TopicImage topic() {
+        return metadata.image().topic(topicId).orElseThrow();
+    }
+}
