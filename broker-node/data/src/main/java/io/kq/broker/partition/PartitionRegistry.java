@@ -87,13 +87,12 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private final LogDeletions deletions;
     private final ReplicaCheckpointer checkpoints;
+    private final DiskHistory history;
 
     /**
      * Stops the node if the cluster metadata is older than its logs, as after a restore of the
      * voters' disks.
      */
-    private final DiskHistory history;
-
     private final RollbackGuard rollbackGuard;
 
     /** The logs that were on the disks when this process started. */
