@@ -127,6 +127,11 @@ public record JobHolders(
         return !value.isEmpty() && !value.equals(RELEASED);
     }
 
+    /** The groups of a valid value. */
+    public static List<String> groupsOf(String value) {
+        return parse(value).map(JobHolders::groups).orElse(List.of());
+    }
+
     /**
      * Empty if the topic was never held.
      *

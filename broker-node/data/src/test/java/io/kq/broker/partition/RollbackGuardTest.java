@@ -31,6 +31,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 1 is a broker, and node 0 the voter. */
@@ -234,20 +235,19 @@ class RollbackGuardTest implements DiskHistory {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theOverrideAcceptsNoLossOfAHoldOnJobs(boolean holdIsLost) {
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void theOverrideAcceptsNoLossOfAHoldOnJobs(boolean holdIsLost, boolean hasEarlierGroup) {
         bootstrap(10);
         RollbackGuard guard = start();
         List<Integer> only = List.of(1);
         List<Integer> none = List.of();
         var partition = new PartitionState(only, only, none, 1, 0, 0, none, none, none, 0, 0, 0);
         commit(new TopicCreated(LOG.topicId(), "jobs", List.of(partition), Map.of(), false, 0));
+        if (hasEarlierGroup) {
+            setHolders("origin=a@1,hold.ms=1,group=early");
+        }
         MetadataImage beforeTheJob = image;
-        commit(
-                new TopicConfigChanged(
-                        LOG.topicId(),
-                        "share.retention.holders",
-                        Optional.of("origin=a@1,hold.ms=1")));
+        setHolders("origin=a@1,hold.ms=1" + (hasEarlierGroup ? ",group=early,group=late" : ""));
         MetadataImage afterTheJob = image;
         idle(5);
         guard.saveIfChanged(image, () -> Set.of(LOG));
@@ -257,6 +257,12 @@ class RollbackGuardTest implements DiskHistory {
         assertThat(start().hasRefused()).isEqualTo(holdIsLost);
         assertThat(start().hasRefused()).as("the next start").isEqualTo(holdIsLost);
         assertThat(refusals).allMatch(reason -> reason.contains("'jobs' has scheduled jobs"));
+    }
+
+    private void setHolders(String value) {
+        commit(
+                new TopicConfigChanged(
+                        LOG.topicId(), "share.retention.holders", Optional.of(value)));
     }
 
     @Test

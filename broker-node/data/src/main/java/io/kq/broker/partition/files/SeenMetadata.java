@@ -59,11 +59,16 @@ public record SeenMetadata(
         return topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
     }
 
-    /** The topics of an image that had jobs here, but do not record any. */
+    /** The topics of an image that had jobs here, but record none, or not all their groups. */
     public Stream<TopicImage> lostHoldsIn(MetadataImage image) {
         return holders.keySet().stream()
                 .flatMap(id -> image.topic(id).stream())
-                .filter(topic -> !hasJobs(topic));
+                .filter(topic -> !hasJobs(topic) || lacksGroup(topic));
+    }
+
+    private boolean lacksGroup(TopicImage topic) {
+        return !JobHolders.groupsOf(holdersOf(topic))
+                .containsAll(JobHolders.groupsOf(holders.getOrDefault(topic.id(), "")));
     }
 
     public SeenMetadata asRefused() {

@@ -42,8 +42,9 @@ record NewerHolds(List<SeenMetadataFile> files, Map<UUID, String> holders, List<
         NewerHolds found = new NewerHolds(files, new HashMap<>(), new ArrayList<>());
         for (Topic topic : backup.topics()) {
             String newer = seen.getOrDefault(topic.id(), "");
-            List<String> missing = new ArrayList<>(groupsOf(newer));
-            missing.removeAll(groupsOf(TopicConfig.SHARE_RETENTION_HOLDERS.text(topic.configs())));
+            List<String> missing = new ArrayList<>(JobHolders.groupsOf(newer));
+            missing.removeAll(
+                    JobHolders.groupsOf(TopicConfig.SHARE_RETENTION_HOLDERS.text(topic.configs())));
             for (String group : missing) {
                 found.holders.put(topic.id(), newer);
                 found.notes.add(
@@ -56,10 +57,6 @@ record NewerHolds(List<SeenMetadataFile> files, Map<UUID, String> holders, List<
             }
         }
         return found;
-    }
-
-    private static List<String> groupsOf(String holders) {
-        return JobHolders.parse(holders).map(JobHolders::groups).orElse(List.of());
     }
 
     void describe(PrintStream out) {
