@@ -113,21 +113,52 @@ class RestoredHoldsIT {
         assertThat(startAfterRetention()).isZero();
         awaitHold("unclaimed_jobs");
 
+        try (KqAdmin admin = admin()) {
+            eventually(
+                    "the hold names the reset",
+                    () ->
+                            admin.describeHolds(TOPIC)
+                                    .join()
+                                    .toString()
+                                    .contains("'workers' to the earliest"));
+        }
+
         configure(ConfigResource.topic(TOPIC), "share.retention.holders", "none");
 
         eventually("the deletion", () -> start(TOPIC) == 1);
     }
 
-    private void loseTheDelayInARestore() throws Exception {
+    @Test
+    void theRestoreSaysIfItsBackupHasTheHoldOff() throws Exception {
+        String hold = "share.retention.hold.ms";
+        configure(ConfigResource.topic(TOPIC), hold, "-1");
+        String file = backUp();
+        configure(ConfigResource.topic(TOPIC), hold, "3600000");
+        delayAJob();
+        cluster.stopWithoutDraining(NODES);
+
+        assertThat(command(1, "server", "restore", file))
+                .contains("cannot keep the jobs of share group 'workers' in topic 'jobs'");
+    }
+
+    private String backUp() {
         String file = directory.resolve("old.backup").toString();
         cluster.stopWithoutDraining(NODES);
         command(0, "server", "backup", file);
         cluster.startNodes(NODES);
+        return file;
+    }
 
+    private void delayAJob() throws Exception {
         setOffset(GROUP, 0);
         delay(GROUP);
         append(TOPIC);
         assertThat(startAfterRetention()).as("before the restore").isZero();
+    }
+
+    private void loseTheDelayInARestore() throws Exception {
+        String file = backUp();
+        delayAJob();
 
         cluster.stopWithoutDraining(NODES);
         Files.move(cluster.dataDirectory(0).resolve("raft"), directory.resolve("lost"));

@@ -223,12 +223,7 @@ public record HoldPolicy(
      */
     boolean awaitsGroups(
             TopicImage topic, MetadataImage image, Collection<Group> readers, long nowMillis) {
-        boolean lost = stored.filter(JobHolders::isLost).isPresent();
-        List<String> arrived =
-                readers.stream()
-                        .filter(group -> !lost || group.isPositionedIn(topic.id()))
-                        .map(Group::id)
-                        .toList();
+        List<String> arrived = arrived(topic, readers);
         long copiedMillis =
                 Math.max(
                         Math.max(topic.createdAtMillis(), image.cluster().createdAtMillis()),
@@ -237,6 +232,15 @@ public record HoldPolicy(
                 && !arrived.containsAll(groups())
                 && (arrived.isEmpty() || awaitsEachGroup(topic, stored.orElseThrow()))
                 && (strict || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
+    }
+
+    /** The readers that count in {@link #awaitsGroups}. */
+    List<String> arrived(TopicImage topic, Collection<Group> readers) {
+        boolean lost = stored.filter(JobHolders::isLost).isPresent();
+        return readers.stream()
+                .filter(group -> !lost || group.isPositionedIn(topic.id()))
+                .map(Group::id)
+                .toList();
     }
 
     /** Whether one group is not enough to end {@link #awaitsGroups}. */

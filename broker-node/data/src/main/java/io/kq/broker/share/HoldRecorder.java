@@ -242,7 +242,9 @@ final class HoldRecorder {
         List<Group> confirmed = holders.stream().filter(Group::isCurrent).toList();
         if (policy.awaitsGroups(topic, lookup.image(), confirmed, nowMillis)) {
             List<String> all =
-                    Stream.concat(policy.groups().stream(), confirmed.stream().map(Group::id))
+                    Stream.concat(
+                                    policy.groups().stream(),
+                                    policy.arrived(topic, confirmed).stream())
                             .toList();
             return changeTo(policy.stored().orElseThrow().withGroups(all), topic);
         }

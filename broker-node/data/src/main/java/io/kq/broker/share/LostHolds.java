@@ -118,8 +118,9 @@ public final class LostHolds implements Holder {
         JobHolders stored = policy.stored().orElse(former);
         boolean givenUp =
                 policy.stored().isPresent() && !policy.inherited() && !stored.released().isEmpty();
-        if (givenUp
-                || (written.contains(topicId) && policy.groups().containsAll(former.groups()))) {
+        // An earlier release cannot have meant these groups' jobs.
+        if (written.contains(topicId)
+                && (givenUp || policy.groups().containsAll(former.groups()))) {
             return false;
         }
         if (writing.add(topicId)) {

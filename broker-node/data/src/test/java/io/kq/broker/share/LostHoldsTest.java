@@ -37,8 +37,8 @@ class LostHoldsTest implements DiskHistory {
         metadata.broker(1, 2001, 1);
         metadata.metadataVersion(FeatureLevel.METADATA_0_6);
         topicId = metadata.topic("jobs", Map.of(), 1);
-        new SeenMetadataFile(directory, "former").addLostHolds(Map.of(topicId, FORMER));
         file = new SeenMetadataFile(directory, "restored");
+        file.addLostHolds(Map.of(topicId, FORMER));
         holds = new LostHolds(this, metadata::image, this::configure, Runnable::run);
     }
 
@@ -82,7 +82,25 @@ class LostHoldsTest implements DiskHistory {
     }
 
     @Test
-    void doesNotUndoARelease() {
+    void anotherClusterIgnoresTheFile(@TempDir Path other) throws IOException {
+        new SeenMetadataFile(other, "restored").addLostHolds(Map.of(topicId, FORMER));
+
+        assertThat(new SeenMetadataFile(other, "original").readLostHolds()).isEmpty();
+    }
+
+    /** The deletion of a group of the backup stores one too. */
+    @Test
+    void aReleaseFromBeforeTheHoldWasRecordedGivesNothingUp() {
+        store(ownOrigin() + ",hold.ms=9,released=0:8@0");
+
+        rounds(1);
+
+        assertThat(stored()).contains("origin=lost", "group=b").doesNotContain("released");
+    }
+
+    @Test
+    void doesNotUndoALaterRelease() {
+        rounds(1);
         String released = ownOrigin() + ",hold.ms=9,released=0:8@0";
         store(released);
 

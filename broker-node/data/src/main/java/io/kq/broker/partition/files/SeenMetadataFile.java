@@ -44,7 +44,7 @@ public final class SeenMetadataFile {
         this.file = new ChecksummedFile(dataDirectory.resolve("seen-metadata"), HEADER + clusterId);
         this.former =
                 new ChecksummedFile(
-                        dataDirectory.resolve("seen-metadata.former"), HEADER + "former");
+                        dataDirectory.resolve("seen-metadata.former"), HEADER + clusterId);
     }
 
     /** Empty if the file is missing, damaged or of another cluster. */
@@ -117,7 +117,7 @@ public final class SeenMetadataFile {
         return read(former).map(SeenMetadata::holders).orElse(Map.of());
     }
 
-    /** Adds to {@link #readLostHolds}, which may still have those of an earlier restore. */
+    /** Adds to {@link #readLostHolds}, which a repeated restore finds again. */
     public void addLostHolds(Map<UUID, String> holders) throws IOException {
         Map<UUID, String> all = new HashMap<>(readLostHolds());
         all.putAll(holders);

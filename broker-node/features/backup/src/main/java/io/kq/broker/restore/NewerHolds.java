@@ -2,6 +2,8 @@ package io.kq.broker.restore;
 
 import io.kq.broker.partition.files.SeenMetadata;
 import io.kq.broker.partition.files.SeenMetadataFile;
+import io.kq.broker.share.QueueHolds;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.config.JobHolders;
@@ -28,35 +30,57 @@ record NewerHolds(List<SeenMetadataFile> files, Map<UUID, String> holders, List<
 
     static final NewerHolds NONE = new NewerHolds(List.of(), Map.of(), List.of());
 
-    static NewerHolds find(StoppedNode node, ClusterBackup backup) {
-        List<SeenMetadataFile> files =
-                node.directories().stream()
-                        .map(directory -> new SeenMetadataFile(directory, backup.clusterId()))
-                        .toList();
-        Map<UUID, String> seen =
-                files.stream()
-                        .flatMap(file -> file.read().stream())
-                        .max(Comparator.comparingLong(SeenMetadata::sequence))
-                        .map(SeenMetadata::holders)
-                        .orElse(Map.of());
-        NewerHolds found = new NewerHolds(files, new HashMap<>(), new ArrayList<>());
+    static NewerHolds find(StoppedNode node, ClusterBackup backup, String restoredClusterId) {
+        List<SeenMetadataFile> before = filesOf(node, backup.clusterId());
+        Map<UUID, String> seen = new HashMap<>();
+        before.stream()
+                .flatMap(file -> file.read().stream())
+                .max(Comparator.comparingLong(SeenMetadata::sequence))
+                .ifPresent(newest -> seen.putAll(newest.holders()));
+        // The backup's cluster may itself be a restored one that has yet to record these.
+        before.forEach(file -> seen.putAll(file.readLostHolds()));
+
+        NewerHolds found =
+                new NewerHolds(
+                        filesOf(node, restoredClusterId), new HashMap<>(), new ArrayList<>());
         for (Topic topic : backup.topics()) {
-            String newer = seen.getOrDefault(topic.id(), "");
-            List<String> missing = new ArrayList<>(JobHolders.groupsOf(newer));
-            missing.removeAll(
-                    JobHolders.groupsOf(TopicConfig.SHARE_RETENTION_HOLDERS.text(topic.configs())));
-            for (String group : missing) {
-                found.holders.put(topic.id(), newer);
-                found.notes.add(
-                        "  keeps the jobs of share group '"
-                                + group
-                                + "' in topic '"
-                                + topic.name()
-                                + "': set its delay again, and reset its offsets if the backup"
-                                + " lacks them");
-            }
+            found.add(topic, seen.getOrDefault(topic.id(), ""), canHold(backup, topic));
         }
         return found;
+    }
+
+    private static List<SeenMetadataFile> filesOf(StoppedNode node, String clusterId) {
+        return node.directories().stream()
+                .map(directory -> new SeenMetadataFile(directory, clusterId))
+                .toList();
+    }
+
+    private static boolean canHold(ClusterBackup backup, Topic topic) {
+        return Capability.RECORDED_JOB_HOLDS.isSupportedBy(backup)
+                && TopicConfig.SHARE_RETENTION_HOLD_MS.number(topic.configs()) != QueueHolds.OFF;
+    }
+
+    private void add(Topic topic, String newer, boolean canHold) {
+        List<String> missing = new ArrayList<>(JobHolders.groupsOf(newer));
+        missing.removeAll(
+                JobHolders.groupsOf(TopicConfig.SHARE_RETENTION_HOLDERS.text(topic.configs())));
+        for (String group : missing) {
+            String jobs = "the jobs of share group '" + group + "' in topic '" + topic.name() + "'";
+            if (canHold) {
+                holders.put(topic.id(), newer);
+                notes.add(
+                        "  keeps "
+                                + jobs
+                                + ": set its delay again, and reset its offsets to the earliest if"
+                                + " the backup lacks them");
+            } else {
+                notes.add(
+                        "  cannot keep "
+                                + jobs
+                                + ": the backup has that hold off, or is below metadata.version 10."
+                                + " Raise the topic's retention as soon as the cluster starts");
+            }
+        }
     }
 
     void describe(PrintStream out) {

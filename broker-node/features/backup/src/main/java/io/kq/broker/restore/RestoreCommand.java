@@ -133,7 +133,10 @@ public final class RestoreCommand {
         restore = restore.settingAside(diverged);
         restore.describe(outside.out());
         // A restore to a point gives up the later records too.
-        NewerHolds holds = isPoint() ? NewerHolds.NONE : NewerHolds.find(node, restore.backup());
+        NewerHolds holds =
+                isPoint()
+                        ? NewerHolds.NONE
+                        : NewerHolds.find(node, restore.backup(), restore.clusterId());
         holds.describe(outside.out());
         diverged.requireNamed(options.setAside());
         ClusterBackup restored = restore.backup();

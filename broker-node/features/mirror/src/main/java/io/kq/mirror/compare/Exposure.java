@@ -51,15 +51,21 @@ public final class Exposure {
                 exposed = topics.stream().filter(topic -> isExposed(preview, topic)).toList();
             }
         } catch (SourceException e) {
-            report.differs(
-                    Deviation.ACCESS,
-                    "",
-                    "Users of this cluster could use the copies, and their access cannot"
-                            + " be compared (see --skip): "
-                            + e.getMessage());
+            String problem =
+                    "Users of this cluster could use the copies, and their access cannot be"
+                            + " compared (see --skip): "
+                            + e.getMessage();
+            if (e.isLasting()) {
+                report.differs(Deviation.ACCESS, "", problem);
+            } else {
+                report.differs(problem);
+            }
         }
         List<String> differences = report.differences();
-        return differences.isEmpty() ? Exposed.NONE : new Exposed(exposed, differences);
+        // No single topic shows a difference if the source has changed meanwhile.
+        return differences.isEmpty()
+                ? Exposed.NONE
+                : new Exposed(exposed.isEmpty() ? topics : exposed, differences);
     }
 
     private static boolean isExposed(Round preview, String topic) {

@@ -94,7 +94,7 @@ final class HoldComparison {
         return round
                 .source()
                 .admin()
-                .groups(Names.groups(round.link().selection()), false, round.report()::warn)
+                .groups(Names.groups(round.link().selection()), false, round.report()::differs)
                 .stream()
                 .filter(SourceGroup::share)
                 .flatMap(group -> group.positions().keySet().stream())

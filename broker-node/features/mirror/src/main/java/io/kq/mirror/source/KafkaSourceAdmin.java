@@ -40,7 +40,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
@@ -383,9 +385,12 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
     private static SourceException failed(String action, KafkaException cause) {
         String message =
                 "Cannot " + action + " on the source: " + Errors.forException(cause).name() + ".";
-        return cause instanceof RetriableException
-                ? new SourceException(message)
-                : SourceException.lasting(message);
+        boolean refused =
+                cause instanceof AuthorizationException
+                        || cause instanceof InvalidRequestException
+                        || cause instanceof PolicyViolationException
+                        || cause instanceof UnsupportedVersionException;
+        return refused ? SourceException.lasting(message) : new SourceException(message);
     }
 
     @Override

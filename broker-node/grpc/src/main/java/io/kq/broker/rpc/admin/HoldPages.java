@@ -136,7 +136,9 @@ record HoldPages(PartitionPage page, RequestContext context) {
             case SHARE_GROUP ->
                     hold.isKnown() ? "The group's unfinished jobs in this topic never run." : "";
             case UNCLAIMED_JOBS ->
-                    page.topic().isReadOnly() ? "" : "The topic's unclaimed jobs never run.";
+                    page.topic().isReadOnly()
+                            ? ""
+                            : "The topic's unclaimed jobs never run." + resetAdvice();
             case BACKUP ->
                     "Deletes the topic's backup, so it cannot be restored. Otherwise the hold ends"
                             + " with the next restore point.";
@@ -145,6 +147,18 @@ record HoldPages(PartitionPage page, RequestContext context) {
                             + " ends when the replica is in sync.";
             case MIRROR, UNCHECKED -> "";
         };
+    }
+
+    /** A worker alone does not end a hold that a restore has recovered from the disks. */
+    private String resetAdvice() {
+        return JobHolders.parse(HoldPolicy.storedText(page.topic()))
+                .filter(JobHolders::isLost)
+                .map(holders ->
+                        " To run them, reset the share groups '"
+                                + String.join("', '", holders.groups())
+                                + "' to the earliest offset, except those whose offsets were"
+                                + " restored.")
+                .orElse("");
     }
 
     /** Quoted for a shell, because a group id can have any character. */
