@@ -142,10 +142,11 @@ PROCESSES = {
     "pods": WHOLE_MACHINE,
     "artifacts": WHOLE_MACHINE,
 }
-# The fault run judges recovery times, and a build or an emulator uses all cores.
+# The fault run judges recovery times. A build, an emulator or an upgrade's workloads use all cores.
 WHOLE_MACHINE_PROGRAMS = (
     "system-tests/fault-run.sh",
     "system-tests/release/faults-after-upgrade.sh",
+    "system-tests/release/rolling-upgrade.sh",
     "system-tests/guest/run.sh",
     ".ci/in-copy",
 )

@@ -35,6 +35,7 @@ public final class NodeProcess implements AutoCloseable {
     private static final int LOG_TAIL = 16_000;
 
     private static final Duration START_BOUND = Duration.ofSeconds(90);
+    private static final int LINES_SHOWN = 12;
     private static final Duration STOP_BOUND = Duration.ofSeconds(60);
 
     private final int id;
@@ -173,24 +174,26 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Waits until it says that it takes requests. */
     public NodeProcess awaitReady() {
-        eventually(
-                "node " + id + " is ready",
-                START_BOUND,
-                () -> {
-                    if (inJvm != null) {
-                        assertThat(inJvm.isAlive()).as("node %d runs", id).isTrue();
-                    } else if (!running().isAlive()) {
-                        throw new AssertionError(
-                                "node "
-                                        + id
-                                        + " ended with "
-                                        + running().exitValue()
-                                        + ": "
-                                        + errors());
-                    }
-                    return isReady();
-                });
+        try {
+            eventually("node " + id + " is ready", START_BOUND, this::runsAndIsReady);
+        } catch (AssertionError e) {
+            // CI keeps only a failure's message, and the log tells a slow start from a stuck one.
+            List<String> lines = log().lines().toList();
+            List<String> last =
+                    lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
+            throw new AssertionError(e.getMessage() + "\n" + String.join("\n", last), e);
+        }
         return this;
+    }
+
+    private boolean runsAndIsReady() {
+        if (inJvm != null) {
+            assertThat(inJvm.isAlive()).as("node %d runs", id).isTrue();
+        } else if (!running().isAlive()) {
+            throw new AssertionError(
+                    "node " + id + " ended with " + running().exitValue() + ": " + errors());
+        }
+        return isReady();
     }
 
     /** Whether it has said, since its last start, that it takes requests. */
