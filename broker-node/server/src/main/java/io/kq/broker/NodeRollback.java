@@ -5,7 +5,7 @@ import io.kq.broker.partition.DiskHistory;
 import io.kq.broker.partition.files.SeenMetadata;
 import io.kq.broker.partition.files.SeenMetadataFile;
 import io.kq.runtime.FaultHandler;
-import java.util.HashMap;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -59,9 +59,11 @@ final class NodeRollback implements DiskHistory {
 
     @Override
     public Map<UUID, String> readLostHolds() {
-        Map<UUID, String> all = new HashMap<>();
-        files.forEach(file -> all.putAll(file.readLostHolds()));
-        return all;
+        try {
+            return SeenMetadataFile.readLostHolds(files);
+        } catch (IOException e) {
+            throw StartRefusedException.unreadableHolds(e);
+        }
     }
 
     @Override

@@ -18,6 +18,15 @@ import java.util.zip.CRC32C;
  */
 public record ChecksummedFile(Path path, String header) {
 
+    /** The file is intact, but of another format or owner. */
+    public static final class OtherHeaderException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        OtherHeaderException(String message) {
+            super(message);
+        }
+    }
+
     /**
      * The content lines; none if there is no file.
      *
@@ -35,7 +44,7 @@ public record ChecksummedFile(Path path, String header) {
             throw new IOException(path + " is damaged: its checksum does not match");
         }
         if (!body.startsWith(header + "\n")) {
-            throw new IOException(path + " does not start with '" + header + "'");
+            throw new OtherHeaderException(path + " does not start with '" + header + "'");
         }
         return body.lines().skip(1).toList();
     }

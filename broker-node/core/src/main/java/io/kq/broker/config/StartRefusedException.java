@@ -72,6 +72,17 @@ public final class StartRefusedException extends RuntimeException {
         return new StartRefusedException(EXIT_FAILED, reason, what, next);
     }
 
+    /** A data directory's record of the holds on jobs cannot be read. */
+    public static StartRefusedException unreadableHolds(IOException cause) {
+        return failed(
+                "HOLDS_UNREADABLE",
+                "delayed jobs could be deleted, because their holds cannot be read: "
+                        + cause.getMessage(),
+                "put an intact copy of the file back; otherwise delete it, and start with a long"
+                        + " log.retention.check.interval.ms and log.cleaner.min.compaction.lag.ms"
+                        + " until you have set the share groups' delays and offsets again");
+    }
+
     /** There is no room for what a start has to write. */
     public static StartRefusedException diskFull(Path directory, String message) {
         return failed(

@@ -3,6 +3,7 @@ package io.kq.broker.share;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.partition.DiskHistory;
@@ -14,7 +15,10 @@ import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,13 +42,17 @@ class LostHoldsTest implements DiskHistory {
         metadata.metadataVersion(FeatureLevel.METADATA_0_6);
         topicId = metadata.topic("jobs", Map.of(), 1);
         file = new SeenMetadataFile(directory, "restored");
-        file.addLostHolds(Map.of(topicId, FORMER));
+        file.writeLostHolds(Map.of(topicId, FORMER));
         holds = new LostHolds(this, metadata::image, this::configure, Runnable::run);
     }
 
     @Override
     public Map<UUID, String> readLostHolds() {
-        return file.readLostHolds();
+        try {
+            return SeenMetadataFile.readLostHolds(List.of(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -83,9 +91,23 @@ class LostHoldsTest implements DiskHistory {
 
     @Test
     void anotherClusterIgnoresTheFile(@TempDir Path other) throws IOException {
-        new SeenMetadataFile(other, "restored").addLostHolds(Map.of(topicId, FORMER));
+        new SeenMetadataFile(other, "restored").writeLostHolds(Map.of(topicId, FORMER));
 
-        assertThat(new SeenMetadataFile(other, "original").readLostHolds()).isEmpty();
+        var ofAnother = List.of(new SeenMetadataFile(other, "original"));
+        assertThat(SeenMetadataFile.readLostHolds(ofAnother)).isEmpty();
+    }
+
+    @Test
+    void aDamagedFileIsAnErrorUnlessAnotherDirectoryHasACopy(@TempDir Path other)
+            throws IOException {
+        Files.writeString(other.resolve("seen-metadata.former"), "kq-seen");
+        SeenMetadataFile damaged = new SeenMetadataFile(other, "restored");
+        List<SeenMetadataFile> node = List.of(damaged, file);
+        assertThat(SeenMetadataFile.readLostHolds(node)).containsValue(FORMER);
+
+        file.deleteLostHolds();
+
+        assertThatIOException().isThrownBy(() -> SeenMetadataFile.readLostHolds(node));
     }
 
     /** The deletion of a group of the backup stores one too. */

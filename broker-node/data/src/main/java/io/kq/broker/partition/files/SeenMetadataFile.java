@@ -7,6 +7,7 @@ import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,17 +50,61 @@ public final class SeenMetadataFile {
 
     /** Empty if the file is missing, damaged or of another cluster. */
     public Optional<SeenMetadata> read() {
-        return read(file);
-    }
-
-    private static Optional<SeenMetadata> read(ChecksummedFile file) {
         try {
-            List<String> lines = file.read();
-            return lines.isEmpty() ? Optional.empty() : Optional.of(parse(lines));
+            return read(file);
         } catch (IOException e) {
             LOG.warn("Ignored the saved metadata position: {}", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static Optional<SeenMetadata> read(ChecksummedFile file) throws IOException {
+        try {
+            List<String> lines = file.read();
+            return lines.isEmpty() ? Optional.empty() : Optional.of(parse(lines));
+        } catch (ChecksummedFile.OtherHeaderException ofAnotherCluster) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The newest holders configs, by topic, that a node's directories have seen.
+     *
+     * @throws IOException if no directory has an intact file, but one has an unreadable one
+     */
+    public static Map<UUID, String> readHolds(List<SeenMetadataFile> node) throws IOException {
+        return readCopies(node.stream().map(one -> one.file).toList()).stream()
+                .max(Comparator.comparingLong(SeenMetadata::sequence))
+                .map(SeenMetadata::holders)
+                .orElse(Map.of());
+    }
+
+    /**
+     * The holders configs, by topic, that restores have kept for a node to record again.
+     *
+     * @throws IOException as {@link #readHolds}
+     */
+    public static Map<UUID, String> readLostHolds(List<SeenMetadataFile> node) throws IOException {
+        Map<UUID, String> all = new HashMap<>();
+        readCopies(node.stream().map(one -> one.former).toList())
+                .forEach(copy -> all.putAll(copy.holders()));
+        return all;
+    }
+
+    private static List<SeenMetadata> readCopies(List<ChecksummedFile> copies) throws IOException {
+        List<SeenMetadata> intact = new ArrayList<>();
+        List<IOException> failures = new ArrayList<>();
+        for (ChecksummedFile copy : copies) {
+            try {
+                read(copy).ifPresent(intact::add);
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        if (intact.isEmpty() && !failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+        return intact;
     }
 
     private static SeenMetadata parse(List<String> lines) {
@@ -112,16 +157,9 @@ public final class SeenMetadataFile {
         }
     }
 
-    /** The holders configs, by topic, that restores have kept for this node to record again. */
-    public Map<UUID, String> readLostHolds() {
-        return read(former).map(SeenMetadata::holders).orElse(Map.of());
-    }
-
-    /** Adds to {@link #readLostHolds}, which a repeated restore finds again. */
-    public void addLostHolds(Map<UUID, String> holders) throws IOException {
-        Map<UUID, String> all = new HashMap<>(readLostHolds());
-        all.putAll(holders);
-        former.write(lines(new SeenMetadata(0, Optional.empty(), Set.of(), all, false)));
+    /** Replaces what {@link #readLostHolds} finds in this directory. */
+    public void writeLostHolds(Map<UUID, String> holders) throws IOException {
+        former.write(lines(new SeenMetadata(0, Optional.empty(), Set.of(), holders, false)));
     }
 
     /** Only logs a failure, after which the next start records the holds once more. */

@@ -1,6 +1,6 @@
 package io.kq.broker.restore;
 
-import io.kq.broker.partition.files.SeenMetadata;
+import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.partition.files.SeenMetadataFile;
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.record.Capability;
@@ -11,7 +11,6 @@ import io.kq.protocol.config.TopicConfig;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +31,18 @@ record NewerHolds(List<SeenMetadataFile> files, Map<UUID, String> holders, List<
 
     static NewerHolds find(StoppedNode node, ClusterBackup backup, String restoredClusterId) {
         List<SeenMetadataFile> before = filesOf(node, backup.clusterId());
+        List<SeenMetadataFile> after = filesOf(node, restoredClusterId);
         Map<UUID, String> seen = new HashMap<>();
-        before.stream()
-                .flatMap(file -> file.read().stream())
-                .max(Comparator.comparingLong(SeenMetadata::sequence))
-                .ifPresent(newest -> seen.putAll(newest.holders()));
-        // The backup's cluster may itself be a restored one that has yet to record these.
-        before.forEach(file -> seen.putAll(file.readLostHolds()));
-
-        NewerHolds found =
-                new NewerHolds(
-                        filesOf(node, restoredClusterId), new HashMap<>(), new ArrayList<>());
+        NewerHolds found = new NewerHolds(after, new HashMap<>(), new ArrayList<>());
+        try {
+            seen.putAll(SeenMetadataFile.readHolds(before));
+            // The backup's cluster may itself be a restored one that has yet to record these.
+            seen.putAll(SeenMetadataFile.readLostHolds(before));
+            // An interrupted run of this restore has kept these.
+            found.holders.putAll(SeenMetadataFile.readLostHolds(after));
+        } catch (IOException e) {
+            throw StartRefusedException.unreadableHolds(e);
+        }
         for (Topic topic : backup.topics()) {
             found.add(topic, seen.getOrDefault(topic.id(), ""), canHold(backup, topic));
         }
@@ -94,7 +94,7 @@ record NewerHolds(List<SeenMetadataFile> files, Map<UUID, String> holders, List<
         }
         try {
             for (SeenMetadataFile file : files) {
-                file.addLostHolds(holders);
+                file.writeLostHolds(holders);
             }
         } catch (IOException e) {
             throw ClusterRestore.unusable(e);
