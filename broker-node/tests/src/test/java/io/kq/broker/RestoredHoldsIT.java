@@ -3,6 +3,7 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.ClientConfig;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A group gets its delay after the backup, so only the data directories know that its records are
@@ -82,18 +85,7 @@ class RestoredHoldsIT {
         loseTheDelayInARestore();
 
         setOffset("others", 1);
-        Properties properties = cluster.clientProperties();
-        properties.put("group.id", GROUP);
-        var bytes = new ByteArrayDeserializer();
-        try (var worker = new KafkaShareConsumer<>(properties, bytes, bytes)) {
-            worker.subscribe(List.of(TOPIC));
-            eventually(
-                    "the worker's start",
-                    () -> {
-                        worker.poll(Duration.ofMillis(100));
-                        return hasStarted();
-                    });
-        }
+        startWorker();
         assertThat(startAfterRetention()).isZero();
         awaitHold("unclaimed_jobs");
 
@@ -141,6 +133,68 @@ class RestoredHoldsIT {
                 .contains("cannot keep the jobs of share group 'workers' in topic 'jobs'");
     }
 
+    /** No retention check sees the job before the restore, because it has not expired. */
+    @ParameterizedTest
+    @ValueSource(strings = {"delay", "reset", "worker"})
+    void aHoldSurvivesARestoreThatFollowsItsLastStepAtOnce(String last) throws Exception {
+        String file = backUp();
+        configure(ConfigResource.topic(TOPIC), "retention.ms", "3600000");
+        switch (last) {
+            case "delay" -> {
+                setOffset(GROUP, 0);
+                delay(GROUP);
+            }
+            case "reset" -> {
+                delay(GROUP);
+                setOffset(GROUP, 0);
+            }
+            default -> {
+                delay(GROUP);
+                append(TOPIC);
+                startWorker();
+            }
+        }
+        cluster.awaitApplied();
+        append(TOPIC);
+
+        restore(file);
+
+        cluster.startNodes(NODES);
+        assertThat(startAfterRetention()).isZero();
+    }
+
+    @Test
+    void aNodeDoesNotStartWithoutTheHoldsThatARestoreHasKept() throws Exception {
+        String backup = backUp();
+        delayAJob();
+        restore(backup);
+        Path kept = cluster.dataDirectory(1).resolve("seen-metadata.former");
+        String intact = Files.readString(kept);
+        Files.writeString(kept, intact.replace(GROUP, "w0rkers"));
+
+        assertThatThrownBy(() -> cluster.startNodes(List.of(1)))
+                .hasStackTraceContaining(kept + " is damaged");
+
+        Files.writeString(kept, intact);
+        cluster.startNodes(NODES);
+        assertThat(startAfterRetention()).isZero();
+    }
+
+    @Test
+    void theRestoreRefusesIfItCannotTellWhichHoldsTheNodeHasSeen() throws Exception {
+        String backup = backUp();
+        delayAJob();
+        cluster.stopWithoutDraining(NODES);
+        Path seen = cluster.dataDirectory(1).resolve("seen-metadata");
+        Files.writeString(seen, Files.readString(seen).replace(GROUP, "w0rkers"));
+
+        assertThatThrownBy(() -> command(1, "server", "restore", backup, "--execute"))
+                .hasMessageContaining(seen + " is damaged");
+
+        Files.delete(seen);
+        assertThat(command(1, "server", "restore", backup, "--execute")).doesNotContain("jobs of");
+    }
+
     private String backUp() {
         String file = directory.resolve("old.backup").toString();
         cluster.stopWithoutDraining(NODES);
@@ -159,19 +213,19 @@ class RestoredHoldsIT {
     private void loseTheDelayInARestore() throws Exception {
         String file = backUp();
         delayAJob();
+        restore(file);
+        cluster.startNodes(NODES);
+    }
 
+    private void restore(String file) throws Exception {
         cluster.stopWithoutDraining(NODES);
         Files.move(cluster.dataDirectory(0).resolve("raft"), directory.resolve("lost"));
         command(0, "server", "restore", file, "--execute");
         assertThat(command(1, "server", "restore", file, "--execute"))
                 .contains("keeps the jobs of share group 'workers' in topic 'jobs'");
-        cluster.startNodes(NODES);
     }
 
-    /** The second change makes the topic record the group at once. */
     private void delay(String group) {
-        configure(ConfigResource.group(group), DELAY, "0");
-        cluster.awaitApplied();
         configure(ConfigResource.group(group), DELAY, "3600000");
         cluster.awaitApplied();
     }
@@ -187,6 +241,21 @@ class RestoredHoldsIT {
             admin.shareGroups()
                     .setOffsets(group, Map.of(new TopicPartition(TOPIC, 0), offset), false)
                     .join();
+        }
+    }
+
+    private void startWorker() {
+        Properties properties = cluster.clientProperties();
+        properties.put("group.id", GROUP);
+        var bytes = new ByteArrayDeserializer();
+        try (var worker = new KafkaShareConsumer<>(properties, bytes, bytes)) {
+            worker.subscribe(List.of(TOPIC));
+            eventually(
+                    "the worker's start",
+                    () -> {
+                        worker.poll(Duration.ofMillis(100));
+                        return hasStarted();
+                    });
         }
     }
 

@@ -238,7 +238,7 @@ public record HoldPolicy(
     List<String> arrived(TopicImage topic, Collection<Group> readers) {
         boolean lost = stored.filter(JobHolders::isLost).isPresent();
         return readers.stream()
-                .filter(group -> !lost || group.isPositionedIn(topic.id()))
+                .filter(group -> !lost || group.isPositionedIn(topic))
                 .map(Group::id)
                 .toList();
     }

@@ -150,9 +150,12 @@ final class HoldRecorder {
         inBackground(groups.find().thenCompose(this::store));
     }
 
-    /**
-     * Updates one topic's holders in the background, from a lookup that a retention check has made.
-     */
+    /** Like {@link #recordAll}, for one topic. */
+    void recordInBackground(UUID topicId) {
+        inBackground(groups.find().thenAccept(lookup -> update(topicId, lookup)));
+    }
+
+    /** Updates one topic's holders in the background, from a lookup that the caller has made. */
     void update(UUID topicId, Lookup lookup) {
         inBackground(
                 completedFuture(topicId)

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -88,11 +89,11 @@ final class HoldingGroups {
             return knowledge == Knowledge.CURRENT;
         }
 
-        /** Whether a reset, restore or mirror has set all its start offsets in a topic. */
-        boolean isPositionedIn(UUID topicId) {
-            return starts.entrySet().stream()
-                    .filter(start -> start.getKey().topicId().equals(topicId))
-                    .allMatch(start -> start.getValue().offset() != ShareStart.BY_CONFIG);
+        /** Whether a reset, restore or mirror has set its start offset in every partition. */
+        boolean isPositionedIn(TopicImage topic) {
+            return IntStream.range(0, topic.partitions().size())
+                    .mapToObj(partition -> starts.get(new TopicIdPartition(topic.id(), partition)))
+                    .allMatch(start -> start != null && start.offset() != ShareStart.BY_CONFIG);
         }
 
         /**

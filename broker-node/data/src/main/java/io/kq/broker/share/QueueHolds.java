@@ -169,6 +169,10 @@ public final class QueueHolds implements Holder {
             return completedFuture(ShareSnapshot.startingAt(offset, epoch));
         }
         HoldPolicy policy = policyOf(topic);
+        boolean delays = groups.rules(key.groupId()).delays();
+        if (delays && !policy.groups().contains(key.groupId())) {
+            recorder.recordInBackground(topic.id());
+        }
         ShareSnapshot behindJobs = ShareSnapshot.startingAt(offset, epoch, Skipped.before(offset));
         if (!policy.strict()) {
             return completedFuture(behindJobs);
@@ -179,7 +183,6 @@ public final class QueueHolds implements Holder {
         }
 
         int partition = key.partition().partition();
-        boolean delays = groups.rules(key.groupId()).delays();
         return groups.readersOf(key.partition(), policy)
                 .thenCompose(readers -> {
                     long unclaimedEnd = Math.min(offset, readers.claimedFrom());

@@ -177,6 +177,20 @@ class HoldRecorderTest {
     }
 
     @Test
+    void aLostHoldWaitsUntilItsGroupHasAPositionInEveryPartition() {
+        metadata.topic("jobs", Map.of(HOLDERS, "origin=lost,hold.ms=500,group=a"), 1, 1);
+        TopicImage topic = metadata.image().topic("jobs").orElseThrow();
+        Group inOne = group("a", true, CURRENT, topic);
+        assertThat(changes(topic, 0, inOne)).isEmpty();
+
+        Map<TopicIdPartition, ShareStart> both = new HashMap<>(inOne.starts());
+        both.put(new TopicIdPartition(topic.id(), 1), new ShareStart(1, 0));
+
+        assertThat(changes(topic, 0, new Group("a", true, CURRENT, both)))
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500,group=a,copied=true"));
+    }
+
+    @Test
     void onlyASettingForAllBrokersTurnsAStrictHoldOff() {
         TopicImage topic = topic(ORIGIN + ",hold.ms=500,strict=true");
         assertThat(HoldPolicy.of(topic, metadata.image(), -1).millis()).isEqualTo(500);

@@ -421,16 +421,17 @@ public final class ConfigAdmin {
         GroupConfig.requireConsistent(after, settings.now());
         values.putAll(forwarded);
 
+        boolean changesDelay =
+                !validateOnly && values.containsKey(GroupConfig.SHARE_DELIVERY_DELAY.key());
         return deadLetters
                 .authorize(context, groupId, after, values.keySet(), settings.now())
                 .thenAccept(values::putAll)
-                .thenCompose(allowed ->
-                        validateOnly || !values.containsKey(GroupConfig.SHARE_DELIVERY_DELAY.key())
-                                ? completedFuture(null)
-                                : jobs.record(groupId))
-                .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
+                .thenCompose(_ -> changesDelay ? jobs.record(groupId) : completedFuture(null))
+                .thenApply(_ -> new AlterGroupConfigs(groupId, values, validateOnly))
                 .thenCompose(change -> changes.submit(context, requestId, change))
-                .thenApply(applied -> new Applied<>(List.of(), applied.version()));
+                .thenCompose(applied ->
+                        (changesDelay ? jobs.onNewJobs(context, groupId) : completedFuture(null))
+                                .thenApply(_ -> new Applied<>(List.of(), applied.version())));
     }
 
     /** Like {@link #values}, for a resource that has no list configs. */

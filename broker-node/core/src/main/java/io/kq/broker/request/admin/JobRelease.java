@@ -17,12 +17,15 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.Bugs;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -47,6 +50,8 @@ public final class JobRelease implements GroupAdmin.Holds {
 
     /** Kafka's protocol cannot describe a value of more than 32,767 bytes. */
     private static final int VALUE_CHARS_MAX = 30_000;
+
+    private static final Duration RECORDING_WAIT = Duration.ofSeconds(5);
 
     private final MetadataSource metadata;
     private final MetadataChanges changes;
@@ -79,6 +84,19 @@ public final class JobRelease implements GroupAdmin.Holds {
      */
     CompletableFuture<Void> record(String groupId) {
         return recorder.apply(groupId);
+    }
+
+    @Override
+    public CompletableFuture<Void> onNewJobs(RequestContext context, String groupId) {
+        // Restores and mirrors copy the holders config, and a forwarding node records it itself.
+        if (context.isTrusted() || context.isForwarded()) {
+            return completedFuture(null);
+        }
+        // The client must learn in time that its change has been made.
+        long waitMillis = context.timeLeft(RECORDING_WAIT.multipliedBy(2)).toMillis() / 2;
+        return record(groupId)
+                .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"))
+                .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -47,8 +47,8 @@ public final class GroupAdmin {
     private static final int REMOVED_MEMBERS_MAX = 1000;
 
     /**
-     * Releases a share group's hold on its unfinished records when its offsets are deleted, so that
-     * retention may remove them.
+     * Keeps a share group's hold on its unfinished records in step with its offsets. Deleting them
+     * releases the hold, so that retention may remove the records.
      */
     public interface Holds {
         Holds NONE =
@@ -71,6 +71,15 @@ public final class GroupAdmin {
                 String groupId,
                 Predicate<String> topics,
                 Supplier<CompletableFuture<T>> deletion);
+
+        /**
+         * Records the group's hold after a change that may have given it jobs, so that a restore of
+         * older metadata finds the hold on the brokers' disks. It does not fail, because the change
+         * has been made, and the brokers repeat the attempt.
+         */
+        default CompletableFuture<Void> onNewJobs(RequestContext context, String groupId) {
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     private volatile Holds holds = Holds.NONE;

@@ -237,8 +237,7 @@ public final class ShareGroupOffsets {
         ShareReset reset = new ShareReset(groupId, new HashMap<>(), new HashMap<>(), validateOnly);
         offsets.forEach((partition, offset) -> add(partition, SharePosition.at(offset), reset));
         return context.audited(
-                topics.change(offsets::toString, validateOnly),
-                () -> router.call(context, groupId, coordinator -> coordinator.reset(reset)));
+                topics.change(offsets::toString, validateOnly), () -> apply(context, reset));
     }
 
     /**
@@ -253,8 +252,7 @@ public final class ShareGroupOffsets {
         ShareReset reset = new ShareReset(groupId, new HashMap<>(), new HashMap<>(), false);
         positions.forEach((partition, position) -> add(partition, position, reset));
         return context.audited(
-                topics.change(positions::toString, false),
-                () -> router.call(context, groupId, coordinator -> coordinator.reset(reset)));
+                topics.change(positions::toString, false), () -> apply(context, reset));
     }
 
     /**
@@ -277,10 +275,16 @@ public final class ShareGroupOffsets {
         });
         return context.audited(
                 topics.change(offsets::toString, false),
-                () ->
-                        router.call(context, groupId, coordinator -> coordinator.reset(reset))
-                                .thenApply(done -> rejected),
+                () -> apply(context, reset).thenApply(_ -> rejected),
                 ShareGroupOffsets::auditResults);
+    }
+
+    private CompletableFuture<Void> apply(RequestContext context, ShareReset reset) {
+        CompletableFuture<Void> applied =
+                router.call(context, reset.groupId(), coordinator -> coordinator.reset(reset));
+        return reset.validateOnly()
+                ? applied
+                : applied.thenCompose(_ -> holds.onNewJobs(context, reset.groupId()));
     }
 
     private void add(NamedPartition name, SharePosition position, ShareReset reset) {
