@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The holds on scheduled jobs after a promotion. One node mirrors another. */
 @Tag("slow")
@@ -132,12 +134,10 @@ class MirroredJobsIT {
     void aPromotedTopicKeepsTheJobsOfAGroupThatWasLeftOut() throws Exception {
         source.create("t-left", Map.of("retention.ms", "100"));
         for (String group : List.of("t-finished", "outsider")) {
-            source.set(ConfigResource.Type.GROUP, group, "share.delivery.delay.ms", "0");
             source.admin()
                     .alterShareGroupOffsets(group, Map.of(Side.first("t-left"), 0L))
                     .all()
                     .get();
-            // A change of the delay makes the topic record the group at once.
             source.set(ConfigResource.Type.GROUP, group, "share.delivery.delay.ms", "3600000");
         }
         source.write("t-left", "waiting");
@@ -178,26 +178,69 @@ class MirroredJobsIT {
         assertThat(westStart("t-skipped")).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"promote", "failover"})
+    void aQueueWhoseTopicConfigsAreSkippedKeepsItsJobs(String cutover) throws Exception {
+        String name = "t-bare-" + cutover;
+        Operator operator = mirrorWithoutTopicConfigs(name);
+        target.set(ConfigResource.Type.TOPIC, name, "retention.ms", "100");
+
+        if (cutover.equals("promote")) {
+            operator.promote(false);
+        } else {
+            operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT));
+        }
+        operator.run(new MirrorCommand.Delete(true));
+
+        String later = "later-than-" + cutover;
+        target.create(later, Map.of("retention.ms", "1500"));
+        target.write(later, "plain");
+        eventually("retention of another topic", () -> westStart(later) == 1);
+        assertThat(westStart(name)).isZero();
+
+        target.set(ConfigResource.Type.TOPIC, name, "share.retention.holders", "none");
+        eventually("the release", () -> westStart(name) > 0);
+    }
+
     @Test
-    void aQueueWhoseTopicConfigsAreSkippedIsPromotedOnlyIfItsJobsMayExpire() throws Exception {
-        skipAnOverdueJob("t-bare");
-        source.writeFile(directory, "bare");
+    void suchAQueueWithoutAHoldIsPromotedOnlyIfItsJobsMayExpire() throws Exception {
+        Operator operator = mirrorWithoutTopicConfigs("t-lax");
+        target.set(ConfigResource.Type.TOPIC, "t-lax", "share.retention.hold.ms", "-1");
+        assertThatThrownBy(() -> operator.promote(false)).hasMessageContaining("retention:t-lax");
+
+        operator.accepting("retention:t-lax").promote(false);
+        operator.run(new MirrorCommand.Delete(true));
+        target.set(ConfigResource.Type.TOPIC, "t-lax", "retention.ms", "100");
+
+        eventually("the loss of the job", () -> westStart("t-lax") > 0);
+    }
+
+    /** Without its delay, nothing here shows that the group's unfinished records are jobs. */
+    @Test
+    void suchAQueueIsNotPromotedWithoutItsGroupConfigs() throws Exception {
+        Operator operator = mirrorWithoutTopicConfigs("t-tenant", Part.GROUP_CONFIGS);
+
+        assertThatThrownBy(() -> operator.promote(false))
+                .hasMessageContaining("retention:t-tenant");
+        operator.run(new MirrorCommand.Delete(true));
+    }
+
+    /** Returns once the copy has the position of the group, which is behind a job. */
+    private static Operator mirrorWithoutTopicConfigs(String name, Part... more) throws Exception {
+        skipAnOverdueJob(name);
+        source.writeFile(directory, name);
         EnumSet<Part> skipped = EnumSet.range(Part.ACLS, Part.USERS);
         skipped.add(Part.TOPIC_CONFIGS);
-        List<String> own = List.of("t-bare");
-        Operator operator = new Operator(westAdmin, "bare");
-        operator.create(new MirrorSelection(own, List.of(), own, List.of(), skipped, false, 0));
-        assertThat(operator.verify())
-                .singleElement()
-                .asString()
-                .contains("share.retention.holders");
-        assertThatThrownBy(() -> operator.promote(false)).hasMessageContaining("retention:t-bare");
-
-        operator.accepting("retention:t-bare").promote(false);
-        operator.run(new MirrorCommand.Delete(true));
-        target.set(ConfigResource.Type.TOPIC, "t-bare", "retention.ms", "100");
-
-        eventually("the loss of the job", () -> westStart("t-bare") > 0);
+        skipped.addAll(List.of(more));
+        Operator operator = new Operator(westAdmin, name);
+        List<String> none = List.of();
+        operator.create(new MirrorSelection(List.of(name), none, none, none, skipped, false, 0));
+        eventually(
+                "the copied position",
+                () ->
+                        westAdmin.shareGroups().positions(name).join().values().stream()
+                                .anyMatch(position -> position.startOffset() > 0));
+        return operator;
     }
 
     /** A group of the topic's name starts behind the job, and gains delays afterwards. */
@@ -224,8 +267,6 @@ class MirroredJobsIT {
                     });
             worker.commitSync();
         }
-        // The second change makes the topic record the group at once.
-        source.set(ConfigResource.Type.GROUP, name, "share.delivery.delay.ms", "0");
         source.set(ConfigResource.Type.GROUP, name, "share.delivery.delay.ms", "1");
     }
 

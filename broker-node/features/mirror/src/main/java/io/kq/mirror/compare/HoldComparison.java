@@ -5,6 +5,7 @@ import io.kq.broker.share.HoldPolicy;
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.source.SourceAdmin;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.source.SourceGroup;
@@ -37,6 +38,9 @@ final class HoldComparison {
     /** Those in which a share group with delays has a position. */
     private final Set<String> queueTopics = new HashSet<>();
 
+    /** Whether the mirror leaves out no group and no group config. */
+    private final boolean copiesAllGroups;
+
     /** Whether the mirror leaves groups out, and the source's topics do not name their holders. */
     private final boolean mayMissUnnamedGroups;
 
@@ -46,7 +50,7 @@ final class HoldComparison {
     HoldComparison(Round round) {
         this.round = round;
         MirrorSelection selection = round.link().selection();
-        boolean copiesAllGroups =
+        this.copiesAllGroups =
                 selection.groups().isEmpty()
                         && selection.excludedGroups().isEmpty()
                         && !round.skips(MirrorSelection.Part.GROUP_CONFIGS);
@@ -80,15 +84,15 @@ final class HoldComparison {
     }
 
     /**
-     * The topics of copied share groups whose holders config may be missing here, because the
-     * mirror skips topic configs. A position then counts the jobs before it as finished, although
-     * the source may keep them as skipped. That includes groups without delays, which can gain them
-     * here.
+     * The topics of copied share groups whose jobs are at risk because the mirror skips topic
+     * configs, and so lacks their holders config. Without a strict hold here, a position counts the
+     * jobs before it as finished, although the source may keep them as skipped. And nothing tells
+     * whether a group or delay that is left out holds jobs.
      */
     Set<String> topicsWithUnreadHolds() {
         if (!round.skips(MirrorSelection.Part.TOPIC_CONFIGS)
                 || round.mode() == Round.Mode.PREVIEW
-                || !round.source().recordsHolds()) {
+                || !round.reads().recordsHolds()) {
             return Set.of();
         }
         return round
@@ -99,7 +103,14 @@ final class HoldComparison {
                 .filter(SourceGroup::share)
                 .flatMap(group -> group.positions().keySet().stream())
                 .map(TopicPartition::topic)
+                .filter(name -> round.image().topic(name).filter(this::keepsJobs).isEmpty())
                 .collect(Collectors.toSet());
+    }
+
+    private boolean keepsJobs(TopicImage copy) {
+        return copiesAllGroups
+                && round.image().cluster().supports(Capability.RECORDED_JOB_HOLDS)
+                && HoldPolicy.of(copy, round.image(), round.local().retentionHoldMillis()).strict();
     }
 
     /** Empty unless the source keeps the topic's jobs for a group that the mirror leaves out. */

@@ -60,8 +60,10 @@ record TopicComparison(Round round, List<String> topics) {
                 report(
                         Deviation.RETENTION,
                         name,
-                        "can lose jobs that its share groups have skipped",
-                        List.of("--skip topic-configs leaves out share.retention.holders"));
+                        "can lose delayed jobs",
+                        List.of(
+                                "with --skip topic-configs, they need a strict hold, all groups and"
+                                        + " their configs"));
             }
             report(Deviation.RETENTION, name, "loses records earlier", shorter);
         }

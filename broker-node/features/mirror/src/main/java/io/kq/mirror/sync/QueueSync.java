@@ -48,6 +48,8 @@ record QueueSync(Round round) {
      * @param ends of the copies
      */
     void advance(SourceGroup group, List<CopiedOffset> wanted, Map<TopicPartition, Long> ends) {
+        new AssumedSkips(round).recordBefore(wanted);
+
         String id = group.id();
         LocalGroups groups = round.local().groups();
         Map<NamedPartition, SharePosition> local = groups.queuePositions(id);

@@ -20,6 +20,7 @@ public final class SourceReads {
     private final Map<String, SourceAdmin.Configs> topicConfigs = new HashMap<>();
     private Optional<SourceAcls> acls = Optional.empty();
     private Optional<ClusterBackup.Rules> exported = Optional.empty();
+    private Optional<Boolean> recordsHolds = Optional.empty();
 
     SourceReads(RemoteCluster source, MirrorLink link) {
         this.source = source;
@@ -38,6 +39,12 @@ public final class SourceReads {
             exported = exported.or(source::exportRules);
         }
         return exported;
+    }
+
+    /** See {@link RemoteCluster#recordsHolds}. */
+    public boolean recordsHolds() {
+        recordsHolds = recordsHolds.or(() -> Optional.of(source.recordsHolds()));
+        return recordsHolds.orElseThrow();
     }
 
     /** May also have other topics. One that cannot be read goes to {@code problems}. */
