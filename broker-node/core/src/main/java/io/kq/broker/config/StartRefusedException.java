@@ -78,9 +78,9 @@ public final class StartRefusedException extends RuntimeException {
                 "HOLDS_UNREADABLE",
                 "delayed jobs could be deleted, because their holds cannot be read: "
                         + cause.getMessage(),
-                "put an intact copy of the file back; otherwise delete it, and start with a long"
-                        + " log.retention.check.interval.ms and log.cleaner.min.compaction.lag.ms"
-                        + " until you have set the share groups' delays and offsets again");
+                "put an intact copy of the file back, or delete it once the other replicas' nodes"
+                        + " have started with theirs; without one, that gives up the holds that are"
+                        + " newer than the backup");
     }
 
     /** There is no room for what a start has to write. */

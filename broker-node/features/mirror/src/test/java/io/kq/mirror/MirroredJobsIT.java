@@ -225,6 +225,20 @@ class MirroredJobsIT {
         operator.run(new MirrorCommand.Delete(true));
     }
 
+    @Test
+    void suchAQueueIsNotPromotedWithoutItsOnlyGroup() throws Exception {
+        skipAnOverdueJob("t-alone");
+        source.writeFile(directory, "t-alone");
+        EnumSet<Part> skipped = EnumSet.range(Part.ACLS, Part.USERS);
+        skipped.add(Part.TOPIC_CONFIGS);
+        List<String> own = List.of("t-alone");
+        Operator operator = new Operator(westAdmin, "t-alone");
+        operator.create(new MirrorSelection(own, List.of(), List.of(), own, skipped, false, 0));
+
+        assertThatThrownBy(() -> operator.promote(false)).hasMessageContaining("retention:t-alone");
+        operator.run(new MirrorCommand.Delete(true));
+    }
+
     /** Returns once the copy has the position of the group, which is behind a job. */
     private static Operator mirrorWithoutTopicConfigs(String name, Part... more) throws Exception {
         skipAnOverdueJob(name);

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares how long each cluster keeps a topic's unfinished jobs beyond its retention. */
@@ -84,10 +85,10 @@ final class HoldComparison {
     }
 
     /**
-     * The topics of copied share groups whose jobs are at risk because the mirror skips topic
-     * configs, and so lacks their holders config. Without a strict hold here, a position counts the
-     * jobs before it as finished, although the source may keep them as skipped. And nothing tells
-     * whether a group or delay that is left out holds jobs.
+     * The topics of share groups whose jobs are at risk because the mirror skips topic configs, and
+     * so lacks their holders config. Without a strict hold here, a position counts the jobs before
+     * it as finished, although the source may keep them as skipped. And nothing tells whether a
+     * group or delay that is left out holds jobs.
      */
     Set<String> topicsWithUnreadHolds() {
         if (!round.skips(MirrorSelection.Part.TOPIC_CONFIGS)
@@ -95,15 +96,21 @@ final class HoldComparison {
                 || !round.reads().recordsHolds()) {
             return Set.of();
         }
-        return round
-                .source()
-                .admin()
-                .groups(Names.groups(round.link().selection()), false, round.report()::differs)
-                .stream()
-                .filter(SourceGroup::share)
-                .flatMap(group -> group.positions().keySet().stream())
-                .map(TopicPartition::topic)
-                .filter(name -> round.image().topic(name).filter(this::keepsJobs).isEmpty())
+        Stream<String> copied =
+                round
+                        .source()
+                        .admin()
+                        .groups(
+                                Names.groups(round.link().selection()),
+                                false,
+                                round.report()::differs)
+                        .stream()
+                        .filter(SourceGroup::share)
+                        .flatMap(group -> group.positions().keySet().stream())
+                        .map(TopicPartition::topic)
+                        .filter(name ->
+                                round.image().topic(name).filter(this::keepsJobs).isEmpty());
+        return Stream.concat(copied, copiesAllGroups ? Stream.empty() : leftOut().keySet().stream())
                 .collect(Collectors.toSet());
     }
 
@@ -126,6 +133,10 @@ final class HoldComparison {
         if (!queueTopics.contains(topic)) {
             return Optional.of("a share group with delays");
         }
+        return Optional.ofNullable(leftOut().get(topic)).map(HoldComparison::named);
+    }
+
+    private Map<String, Set<String>> leftOut() {
         if (leftOut == null) {
             leftOut =
                     leftOutHolders(
@@ -133,7 +144,7 @@ final class HoldComparison {
                             Names.groups(round.link().selection()),
                             round.report()::warn);
         }
-        return Optional.ofNullable(leftOut.get(topic)).map(HoldComparison::named);
+        return leftOut;
     }
 
     /**
