@@ -130,6 +130,10 @@ PROCESSES = {
     "BrokerOnlyNodesIT": 7,
     "GroupChurnIT": 7,
     "GroupsIT": 7,
+    # Their workloads count as a node: beside another cluster, they starve a node that is starting.
+    "CertificateRenewalIT": 5,
+    "KafkaFaultsIT": 5,
+    "ReplaceAllDisksIT": 5,
     # Their checks would take a lack of CPU for a stall.
     "FullStoresIT": WHOLE_MACHINE,
     "TruthDuringFaultsIT": WHOLE_MACHINE,
