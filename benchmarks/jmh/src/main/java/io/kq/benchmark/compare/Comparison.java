@@ -208,7 +208,7 @@ public final class Comparison {
     private String conditions(Testbed testbed) throws IOException {
         return String.format(
                 Locale.ROOT,
-                "%s %s on %s: %s. %s of %d s, `--minutes %d`.",
+                "%s %s on %s: %s. %s of %d s, with `--minutes %d`.",
                 products(testbed),
                 AppInfoParser.getVersion(),
                 LocalDate.now(ZoneOffset.UTC),

@@ -63,13 +63,13 @@ public final class Machine {
     public String describe() throws IOException {
         return String.format(
                 Locale.ROOT,
-                "%d CPUs (%s), %.0f GiB, Linux %s, %s, Java %s, memory %skept full",
+                "%d CPUs (%s), %.0f GiB, Linux %s, %s, Java %s%s",
                 Runtime.getRuntime().availableProcessors(),
                 Proc.field(Path.of("/proc/cpuinfo"), "model name").orElse("unknown model"),
                 Proc.mebibytes(Path.of("/proc/meminfo"), "MemTotal") / 1024,
                 System.getProperty("os.version"),
                 Files.getFileStore(directory).type(),
                 System.getProperty("java.version"),
-                keepsMemoryFull() ? "" : "not ");
+                keepsMemoryFull() ? ", page cache filled before each round" : "");
     }
 }
